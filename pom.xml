@@ -31,13 +31,13 @@
     <module>node</module>
     <module>peer-node</module>
     <module>micrometer</module>
-    <module>example</module>
-    <module>example-jobs</module>
-    <module>compatibility</module>
+    <module>examples/channel-follower</module>
+    <module>examples/job-scheduler</module>
+    <module>testing/compatibility</module>
     <module>simulation</module>
     <module>cli</module>
-    <module>interop</module>
-    <module>fuzzing</module>
+    <module>testing/interop</module>
+    <module>testing/fuzzing</module>
   </modules>
 
   <properties>

@@ -79,10 +79,8 @@ class DocumentsTest {
     }
 
     private static Stream<Path> sources() {
-        try (Stream<Path> modules = Files.list(TOP)) {
-            return modules
-                    .map(module -> module.resolve("src"))
-                    .filter(Files::isDirectory)
+        try (Stream<Path> folders = Files.find(TOP, 3, (path, is) -> is.isDirectory() && path.endsWith("src"))) {
+            return folders
                     .flatMap(sources -> files(sources, ".java"))
                     .toList()
                     .stream();

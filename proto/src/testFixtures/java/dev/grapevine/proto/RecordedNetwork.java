@@ -13,16 +13,22 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * The recorded data of a real Fabric network, for the tests of all modules: the folder {@code test-data} of the project, whose README
+ * The recorded data of a real Fabric network, for the tests of all modules: the folder {@code testing/test-data}, whose README
  * tells what is in it. Tests run in the folder of their module.
  */
 public final class RecordedNetwork {
     /** Numbers of the channel's configuration blocks. */
     public static final List<Integer> CONFIGURATIONS = List.of(0, 1, 7, 8, 10, 31);
 
-    private static final Path ROOT = Path.of("..", "test-data");
+    private static final Path ROOT = root();
 
     private RecordedNetwork() {}
+
+    /** Modules lie one folder below the project's, or two. */
+    private static Path root() {
+        Path besideTheModule = Path.of("..", "testing", "test-data");
+        return Files.isDirectory(besideTheModule) ? besideTheModule : Path.of("..").resolve(besideTheModule);
+    }
 
     /** A file or folder, by its path below {@code test-data}. */
     public static Path path(String name) {

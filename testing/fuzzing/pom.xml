@@ -7,6 +7,7 @@
     <groupId>dev.grapevine</groupId>
     <artifactId>grapevine</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>grapevine-fuzzing</artifactId>
   <name>Grapevine fuzzing</name>
@@ -22,7 +23,7 @@
 
   <profiles>
     <profile>
-      <!-- What fuzzing/run needs: the fuzzer, and all libraries in one folder. -->
+      <!-- What testing/fuzzing/run needs: the fuzzer, and all libraries in one folder. -->
       <id>fuzzer</id>
       <dependencies>
         <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>0.30.0</version><scope>test</scope></dependency>

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The README's program is this project, and it works as the README says. */
 @Timeout(60)
 class ChannelFollowerTest {
-    private static final Path README = Path.of("../README.md");
+    private static final Path README = Path.of("../../README.md");
 
     private final InputStream keyboard = System.in;
     private final PrintStream screen = System.out;
