@@ -80,10 +80,7 @@ class DocumentsTest {
 
     private static Stream<Path> sources() {
         try (Stream<Path> folders = Files.find(TOP, 3, (path, is) -> is.isDirectory() && path.endsWith("src"))) {
-            return folders
-                    .flatMap(sources -> files(sources, ".java"))
-                    .toList()
-                    .stream();
+            return folders.flatMap(sources -> files(sources, ".java")).toList().stream();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

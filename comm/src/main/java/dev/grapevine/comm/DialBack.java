@@ -38,7 +38,7 @@ final class DialBack {
     }
 
     /** Dials a peer that has probed us, if it wants that, and ends its stream. */
-    void serve(Proven probe) {
+    void serve(AuthenticatedStream probe) {
         List<String> addresses = probe.dialBack();
         if (addresses.isEmpty() || addresses.size() > MAX_ADDRESSES || running >= MAX_AT_A_TIME) {
             probe.stream().close();
@@ -49,7 +49,7 @@ final class DialBack {
         dialNext(probe, new ArrayList<>());
     }
 
-    private void dialNext(Proven probe, List<String> faults) {
+    private void dialNext(AuthenticatedStream probe, List<String> faults) {
         List<String> addresses = probe.dialBack();
         if (faults.size() == addresses.size()) {
             running--;
@@ -63,7 +63,7 @@ final class DialBack {
                 });
     }
 
-    private String fault(Proven probe, Rejection why) {
+    private String fault(AuthenticatedStream probe, Rejection why) {
         return probe.connection().mspId().equals(organisation) ? why.detail() : "it was not found there";
     }
 

@@ -26,7 +26,7 @@ final class DialTable {
 
     interface Owner {
         /** A peer is connected; the link's queue holds what was waiting. */
-        void connected(Dial dial, Proven proven);
+        void connected(Dial dial, AuthenticatedStream proven);
 
         void failed(Dial dial, Rejection why);
     }
@@ -115,8 +115,8 @@ final class DialTable {
         });
     }
 
-    private Verdict<Proven> expected(Dial dial, Proven found) {
-        Verdict<Proven> verdict =
+    private Verdict<AuthenticatedStream> expected(Dial dial, AuthenticatedStream found) {
+        Verdict<AuthenticatedStream> verdict =
                 dialer.expect(dial.peer().pkiId(), found.connection()).map(expected -> found);
         if (!verdict.isAccepted()) {
             found.stream().abort("unexpected peer");
@@ -130,7 +130,7 @@ final class DialTable {
         return scheduler.nanoTime() + longest.multipliedBy(2).toNanos();
     }
 
-    private void settle(Dial dial, Verdict<Proven> verdict) {
+    private void settle(Dial dial, Verdict<AuthenticatedStream> verdict) {
         if (verdict.isAccepted()) {
             dial.end();
             dial.forgive();

@@ -36,7 +36,7 @@ final class Dialer {
     }
 
     /** Up to a finished handshake; whoever is given a stream must take it over or end it. */
-    void connect(RemotePeer peer, boolean probe, Consumer<Verdict<Proven>> done) {
+    void connect(RemotePeer peer, boolean probe, Consumer<Verdict<AuthenticatedStream>> done) {
         this.<FrameStream>ask(
                 answer -> transport.dial(peer.endpoint(), config.dialTimeout(), config.connTimeout(), answer),
                 stream -> {
@@ -52,7 +52,7 @@ final class Dialer {
                 });
     }
 
-    private static Verdict<Proven> noProbe(Proven proven) {
+    private static Verdict<AuthenticatedStream> noProbe(AuthenticatedStream proven) {
         if (proven.probe()) {
             proven.stream().abort("a responder must not probe");
             return Verdict.rejected("responder-probes", "the peer we dialled presented itself as a probe");

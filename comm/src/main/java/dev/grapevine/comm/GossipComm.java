@@ -79,13 +79,13 @@ public final class GossipComm implements Comm {
                 identities,
                 scheduler,
                 workers,
-                new Turns(),
+                new SerialQueue(),
                 CommLimits.HANDSHAKE_BYTES,
                 config.connTimeout());
         this.dialer = new Dialer(transport, config, terms);
         this.addresses = new ClaimedAddresses(identities, scheduler);
         this.dials = new DialTable(config, dialer, addresses, scheduler, sendBudget, counters, new DialEvents());
-        this.links = new LinkTable(new Survivor(this.self, config.extensions(), config.simultaneous()), scheduler);
+        this.links = new LinkTable(new LinkTieBreak(this.self, config.extensions(), config.simultaneous()), scheduler);
         DialBack dialBack = new DialBack(self.mspId(), scheduler, this::find);
         this.halfOpen = new HalfOpenStreams(
                 terms,
@@ -195,7 +195,7 @@ public final class GossipComm implements Comm {
                 addresses.found(found.connection().pkiId(), peer.endpoint());
                 dials.reachable(peer.endpoint());
             });
-            done.accept(proven.map(Proven::connection));
+            done.accept(proven.map(AuthenticatedStream::connection));
         });
     }
 
@@ -235,13 +235,13 @@ public final class GossipComm implements Comm {
         identitySwitch = listener;
     }
 
-    private void established(Proven proven) {
+    private void established(AuthenticatedStream proven) {
         OutboundQueue queue = new OutboundQueue(config, sendBudget, counters);
         dials.linked(proven.connection().pkiId()).ifPresent(waiting -> waiting.moveTo(queue));
         admit(proven, null, queue);
     }
 
-    private void admit(Proven proven, @Nullable Dial dial, OutboundQueue queue) {
+    private void admit(AuthenticatedStream proven, @Nullable Dial dial, OutboundQueue queue) {
         if (stopped) {
             proven.stream().abort("stopped");
             queue.drop("stopped");
@@ -266,7 +266,7 @@ public final class GossipComm implements Comm {
 
     private final class DialEvents implements DialTable.Owner {
         @Override
-        public void connected(Dial dial, Proven proven) {
+        public void connected(Dial dial, AuthenticatedStream proven) {
             PkiId expected = dial.peer().pkiId();
             addresses.found(proven.connection().pkiId(), dial.peer().endpoint());
             OutboundQueue queue = new OutboundQueue(config, sendBudget, counters);

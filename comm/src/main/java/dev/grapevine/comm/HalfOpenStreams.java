@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 final class HalfOpenStreams {
     private final Handshake.Terms terms;
     private final RejectionLog rejections;
-    private final Consumer<Proven> probed;
-    private final Consumer<Proven> established;
+    private final Consumer<AuthenticatedStream> probed;
+    private final Consumer<AuthenticatedStream> established;
     private final Map<FrameStream, HalfOpen> open = new LinkedHashMap<>();
 
     private record HalfOpen(String host, String connection, Handshake handshake) {}
@@ -28,7 +28,10 @@ final class HalfOpenStreams {
      * @param established takes over every stream whose peer wants a link
      */
     HalfOpenStreams(
-            Handshake.Terms terms, RejectionLog rejections, Consumer<Proven> probed, Consumer<Proven> established) {
+            Handshake.Terms terms,
+            RejectionLog rejections,
+            Consumer<AuthenticatedStream> probed,
+            Consumer<AuthenticatedStream> established) {
         this.terms = terms;
         this.rejections = rejections;
         this.probed = probed;
@@ -70,7 +73,7 @@ final class HalfOpenStreams {
                         .fail("too-many-half-open", CommLimits.HALF_OPEN + " others are in the handshake"));
     }
 
-    private void settle(FrameStream stream, Verdict<Proven> verdict) {
+    private void settle(FrameStream stream, Verdict<AuthenticatedStream> verdict) {
         if (!verdict.isAccepted()) {
             rejections.report(stream.remoteAddress(), verdict.rejection());
         } else if (verdict.value().probe()) {

@@ -36,19 +36,19 @@ final class Handshake implements FrameStream.Listener {
             IdentityStore identities,
             Scheduler scheduler,
             Workers workers,
-            Turns turns,
+            SerialQueue turns,
             int maxBytes,
             Duration timeout) {}
 
     private final Terms terms;
     private final FrameStream stream;
-    private final Consumer<Verdict<Proven>> done;
+    private final Consumer<Verdict<AuthenticatedStream>> done;
     private final Alarm deadline;
     private @Nullable Runnable turn;
     private boolean heard;
     private boolean over;
 
-    private Handshake(Terms terms, FrameStream stream, Consumer<Verdict<Proven>> done) {
+    private Handshake(Terms terms, FrameStream stream, Consumer<Verdict<AuthenticatedStream>> done) {
         this.terms = terms;
         this.stream = stream;
         this.done = done;
@@ -61,7 +61,8 @@ final class Handshake implements FrameStream.Listener {
      * @param probe whether to tell the other side that we will hang up afterwards
      * @param done told once, and not before this returns: within the timeout, or when what the other side has said in it was examined; must take the stream over if it is given one
      */
-    static Handshake begin(Terms terms, FrameStream stream, boolean probe, Consumer<Verdict<Proven>> done) {
+    static Handshake begin(
+            Terms terms, FrameStream stream, boolean probe, Consumer<Verdict<AuthenticatedStream>> done) {
         Handshake handshake = new Handshake(terms, stream, done);
         handshake.start(probe);
         return handshake;
@@ -125,9 +126,9 @@ final class Handshake implements FrameStream.Listener {
         if (over) {
             return;
         }
-        Verdict<Proven> proven = verdict.then(introduction -> terms.identities
+        Verdict<AuthenticatedStream> proven = verdict.then(introduction -> terms.identities
                 .put(introduction.identity().pkiId(), introduction.identity().serialized(), terms.scheduler.wallTime())
-                .map(identity -> new Proven(
+                .map(identity -> new AuthenticatedStream(
                         stream,
                         connection(introduction),
                         introduction.conn().getProbe(),
@@ -167,7 +168,7 @@ final class Handshake implements FrameStream.Listener {
         }
     }
 
-    private void conclude(Verdict<Proven> verdict) {
+    private void conclude(Verdict<AuthenticatedStream> verdict) {
         over = true;
         deadline.cancel();
         endTurn();

@@ -26,7 +26,7 @@ final class Link implements FrameStream.Listener {
         ENDED
     }
 
-    private final Proven peer;
+    private final AuthenticatedStream peer;
     private final @Nullable Dial dial;
     private final long since;
     private final OutboundQueue queue;
@@ -40,7 +40,7 @@ final class Link implements FrameStream.Listener {
      * @param since when it was established, on the scheduler's monotonic clock
      */
     Link(
-            Proven peer,
+            AuthenticatedStream peer,
             @Nullable Dial dial,
             long since,
             OutboundQueue queue,

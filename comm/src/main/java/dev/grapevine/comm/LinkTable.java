@@ -21,10 +21,10 @@ final class LinkTable {
 
     private final Map<PkiId, Link> current = new LinkedHashMap<>();
     private final Map<PkiId, Link> retired = new LinkedHashMap<>();
-    private final Survivor survivor;
+    private final LinkTieBreak survivor;
     private final Scheduler scheduler;
 
-    LinkTable(Survivor survivor, Scheduler scheduler) {
+    LinkTable(LinkTieBreak survivor, Scheduler scheduler) {
         this.survivor = survivor;
         this.scheduler = scheduler;
     }

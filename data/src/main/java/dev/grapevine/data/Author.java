@@ -86,9 +86,9 @@ final class Author {
             return Verdict.rejected(fault.get());
         }
         ByteString bytes = ended.toByteString();
-        Claim claim = Claim.of(DataEntry.newBuilder()
+        UnverifiedEntry claim = UnverifiedEntry.of(DataEntry.newBuilder()
                         .setContent(bytes)
-                        .setSignature(self.sign(Claim.signedBytes(bytes)))
+                        .setSignature(self.sign(UnverifiedEntry.signedBytes(bytes)))
                         .build())
                 .value();
         return intake.faultOf(claim, identity.get(), ports.crypto())
@@ -100,7 +100,7 @@ final class Author {
     /** Entries of ours, and those that we inherit, that would end soon although they are still true: with a later end, some at a time. */
     List<Entry> renewed() {
         Instant now = ports.scheduler().wallTime();
-        Heirs heirs = new Heirs(scope, ports);
+        Successors heirs = new Successors(scope, ports);
         List<Entry> renewed = new ArrayList<>();
         for (Entry entry : store.endingBefore(now.plus(lifetime.dividedBy(PARTS_OF_A_LIFE)))) {
             if (isToStay(entry, now)
@@ -133,7 +133,7 @@ final class Author {
     }
 
     /** Whether its writer has not signed it again in time, is gone, and it falls to us. What we say there ourselves stays. */
-    private boolean inherits(Heirs heirs, Entry entry, Instant now) {
+    private boolean inherits(Successors heirs, Entry entry, Instant now) {
         Slot slot = store.get(entry.collection(), entry.key());
         return Reading.of(entry.collection()).isInherited()
                 && entry.end().isBefore(now.plus(lifetime.dividedBy(2 * PARTS_OF_A_LIFE)))

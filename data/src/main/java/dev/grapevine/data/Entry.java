@@ -8,11 +8,11 @@ import java.util.Optional;
 
 /** A statement of one peer under one key; its signature is good. Immutable. */
 public final class Entry {
-    private final Claim claim;
+    private final UnverifiedEntry claim;
     private final ValidIdentity identity;
 
     /** Only for whoever has checked the signature, or made it. */
-    Entry(Claim claim, ValidIdentity identity) {
+    Entry(UnverifiedEntry claim, ValidIdentity identity) {
         this.claim = claim;
         this.identity = identity;
     }
@@ -70,8 +70,8 @@ public final class Entry {
     }
 
     /** The words of others that this one overrules. */
-    Overruled overruled() {
-        return Overruled.of(claim.content().getOverruledList());
+    VersionVector overruled() {
+        return VersionVector.of(claim.content().getOverruledList());
     }
 
     /** From when on the value counts as deleted. */
@@ -94,7 +94,7 @@ public final class Entry {
         return claim.size();
     }
 
-    Claim claim() {
+    UnverifiedEntry claim() {
         return claim;
     }
 

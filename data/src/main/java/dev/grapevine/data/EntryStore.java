@@ -90,7 +90,7 @@ public final class EntryStore {
     }
 
     /** Whether its writer has not said anything later under its key. */
-    boolean isNews(Claim claim) {
+    boolean isNews(UnverifiedEntry claim) {
         return get(claim.content().getName(), claim.content().getKey())
                 .of(claim.writer())
                 .map(held -> claim.replaces(held.claim()))
@@ -102,7 +102,7 @@ public final class EntryStore {
      *
      * @param tolerance by how many times its writer may exceed its share
      */
-    Optional<Rejection> lackOfRoom(Claim claim, int tolerance) {
+    Optional<Rejection> lackOfRoom(UnverifiedEntry claim, int tolerance) {
         Share share = shares.getOrDefault(claim.writer(), new Share());
         int replaced = get(claim.content().getName(), claim.content().getKey())
                 .of(claim.writer())

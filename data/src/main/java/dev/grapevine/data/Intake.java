@@ -68,11 +68,11 @@ final class Intake {
     }
 
     /** Parses what somebody has sent and leaves out what cannot be good. */
-    List<Claim> read(List<DataEntry> entries, PkiId from) {
+    List<UnverifiedEntry> read(List<DataEntry> entries, PkiId from) {
         Instant now = ports.scheduler().wallTime();
-        List<Claim> claims = new ArrayList<>();
+        List<UnverifiedEntry> claims = new ArrayList<>();
         for (DataEntry entry : entries) {
-            var claim = Claim.of(entry);
+            var claim = UnverifiedEntry.of(entry);
             Optional<Rejection> fault =
                     claim.isAccepted() ? faultOf(claim.value().content(), now) : Optional.of(claim.rejection());
             fault.ifPresent(why -> ports.rejections().report(from, why));
@@ -95,7 +95,11 @@ final class Intake {
      * @param done told then of those that are good
      */
     void verify(
-            List<Claim> claims, List<ByteString> identities, PkiId from, Runnable release, Consumer<List<Entry>> done) {
+            List<UnverifiedEntry> claims,
+            List<ByteString> identities,
+            PkiId from,
+            Runnable release,
+            Consumer<List<Entry>> done) {
         if (claims.isEmpty()) {
             release.run();
             done.accept(List.of());
@@ -127,9 +131,9 @@ final class Intake {
 
     private record Checked(List<Entry> good, List<Rejection> faults) {}
 
-    private Checked check(List<Claim> claims, Map<PkiId, ValidIdentity> writers, MessageCrypto crypto) {
+    private Checked check(List<UnverifiedEntry> claims, Map<PkiId, ValidIdentity> writers, MessageCrypto crypto) {
         Checked checked = new Checked(new ArrayList<>(), new ArrayList<>());
-        for (Claim claim : claims) {
+        for (UnverifiedEntry claim : claims) {
             ValidIdentity writer = writers.get(claim.writer());
             // Without the writer's certificate nobody is to blame: whoever is asked for the entry sends it along.
             if (writer != null) {
@@ -144,7 +148,7 @@ final class Intake {
     }
 
     /** Why a writer may not say this. Takes a signature check. */
-    Optional<Rejection> faultOf(Claim claim, ValidIdentity writer, MessageCrypto crypto) {
+    Optional<Rejection> faultOf(UnverifiedEntry claim, ValidIdentity writer, MessageCrypto crypto) {
         Optional<MspId> organisation = scope.organisation();
         if (organisation.isPresent() && !organisation.get().equals(writer.mspId())) {
             return fault("foreign-writer", writer.mspId() + " may not write what " + scope + " shares");
@@ -152,7 +156,7 @@ final class Intake {
         if (writer.notAfter().isBefore(Instant.ofEpochMilli(claim.content().getEnd()))) {
             return fault("late-end", "the entry outlives its writer's certificate, which ends at " + writer.notAfter());
         }
-        ByteString signed = Claim.signedBytes(claim.signed().getContent());
+        ByteString signed = UnverifiedEntry.signedBytes(claim.signed().getContent());
         ByteString signature = claim.signed().getSignature();
         boolean isSigned = scope.channel()
                 .map(channel -> crypto.verifyByChannel(channel, writer.serialized(), signature, signed))

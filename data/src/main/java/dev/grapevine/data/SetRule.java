@@ -61,7 +61,7 @@ public enum SetRule {
 
     private static long changes(Slot slot) {
         return slot.entries().stream()
-                .mapToLong(entry -> Counting.number(entry.written()))
+                .mapToLong(entry -> CounterShares.number(entry.written()))
                 .max()
                 .orElse(0);
     }
@@ -84,6 +84,6 @@ public enum SetRule {
                     + mostChanges + " times; " + element + " stays as it is");
         }
         long changes = isThere(before) == added ? before : before + 1;
-        return Statement.of(collection, element, Counting.bytes(changes)).answering(said);
+        return Statement.of(collection, element, CounterShares.bytes(changes)).answering(said);
     }
 }

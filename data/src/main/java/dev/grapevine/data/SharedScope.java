@@ -29,7 +29,7 @@ final class SharedScope {
     private static final int MOST_UNWANTED = 10_000;
     private static final int MESSAGES_OF_AN_ANSWER = 8;
 
-    /** For each peer, as for {@link Pace}; whoever has just started needs the most of both. */
+    /** For each peer, as for {@link WriterRateLimit}; whoever has just started needs the most of both. */
     private static final int DIGESTS_PER_SECOND = 20;
 
     private static final int ANSWERS_PER_SECOND = 100;
@@ -42,10 +42,10 @@ final class SharedScope {
     private final Spread spread;
     private final Fetcher fetcher;
     private final Repair repair;
-    private final Memory memory;
-    private final Pace pace;
-    private final Pace digests;
-    private final Pace answers;
+    private final ScopeSaver memory;
+    private final WriterRateLimit pace;
+    private final WriterRateLimit digests;
+    private final WriterRateLimit answers;
     private final List<Confirmation> confirmations = new ArrayList<>();
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean more;
@@ -66,12 +66,12 @@ final class SharedScope {
         this.store = new EntryStore(limits);
         this.intake = new Intake(scope, limits, ports);
         this.author = new Author(scope, limits, ports, intake, store);
-        this.spread = new Spread(scope, ports, store, new Pace(ports.scheduler(), limits.writesPerSecond()));
-        this.pace = new Pace(ports.scheduler(), 2 * limits.writesPerSecond());
-        this.digests = new Pace(ports.scheduler(), DIGESTS_PER_SECOND);
-        this.answers = new Pace(ports.scheduler(), ANSWERS_PER_SECOND);
+        this.spread = new Spread(scope, ports, store, new WriterRateLimit(ports.scheduler(), limits.writesPerSecond()));
+        this.pace = new WriterRateLimit(ports.scheduler(), 2 * limits.writesPerSecond());
+        this.digests = new WriterRateLimit(ports.scheduler(), DIGESTS_PER_SECOND);
+        this.answers = new WriterRateLimit(ports.scheduler(), ANSWERS_PER_SECOND);
         this.repair = new Repair(scope, ports, store, this::complete);
-        this.memory = new Memory(scope, ports, store);
+        this.memory = new ScopeSaver(scope, ports, store);
         this.fetcher = new Fetcher(
                 ports.scheduler(),
                 name -> store.find(name) == null && !unwanted.containsKey(name),
@@ -172,12 +172,12 @@ final class SharedScope {
 
     /** A peer has sent entries. */
     void receive(DataEntries message, PkiId from, Runnable done) {
-        List<Claim> claims = intake.read(message.getEntriesList(), from);
+        List<UnverifiedEntry> claims = intake.read(message.getEntriesList(), from);
         List<Entry> known = claims.stream()
                 .map(claim -> store.find(claim.name()))
                 .filter(Objects::nonNull)
                 .toList();
-        List<Claim> unknown = claims.stream()
+        List<UnverifiedEntry> unknown = claims.stream()
                 .filter(claim -> store.find(claim.name()) == null && store.isNews(claim))
                 // Entries that a writer makes too fast we fetch later, if they still count then.
                 .filter(claim -> !message.hasRoute() || pace.take(claim.writer(), 1) == 1)
@@ -197,7 +197,7 @@ final class SharedScope {
                         .filter(claim -> store.find(claim.name()) == null)
                         .forEach(this::refuse);
             }
-            fetcher.settled(claims.stream().map(Claim::name).toList());
+            fetcher.settled(claims.stream().map(UnverifiedEntry::name).toList());
         });
     }
 
@@ -220,7 +220,7 @@ final class SharedScope {
         return true;
     }
 
-    private void refuse(Claim claim) {
+    private void refuse(UnverifiedEntry claim) {
         unwanted.put(claim.name(), true);
     }
 
@@ -229,7 +229,7 @@ final class SharedScope {
         message.getNamesList().forEach(name -> spread.shown(from, name));
         confirmations.forEach(each -> each.heard(from, message));
         if (message.getAsking()) {
-            Packing.names(
+            MessagePacker.names(
                             scope,
                             message.getNamesList().stream()
                                     .filter(name -> store.find(name) != null)
@@ -270,7 +270,7 @@ final class SharedScope {
                 .map(store::find)
                 .filter(Objects::nonNull)
                 .toList();
-        List<DataEntries.Builder> packed = Packing.of(scope, found, true);
+        List<DataEntries.Builder> packed = MessagePacker.of(scope, found, true);
         packed.stream()
                 .limit(answers.take(from, Math.min(packed.size(), MESSAGES_OF_AN_ANSWER)))
                 .forEach(answer -> ports.peers()

@@ -40,13 +40,13 @@ final class Spread {
     private final Scheduler scheduler;
     private final DataPeers peers;
     private final EntryStore store;
-    private final Pace pace;
+    private final WriterRateLimit pace;
     private final List<Entry> written = new ArrayList<>();
     private final Map<Long, Set<PkiId>> unnamed = new LinkedHashMap<>();
     private final Alarm gathering;
     private final Alarm naming;
 
-    Spread(Scope scope, DataPorts ports, EntryStore store, Pace pace) {
+    Spread(Scope scope, DataPorts ports, EntryStore store, WriterRateLimit pace) {
         this.scope = scope;
         this.self = ports.self().pkiId();
         this.scheduler = ports.scheduler();
@@ -105,7 +105,7 @@ final class Spread {
     }
 
     private void give(List<Entry> entries, PkiId peer, Route rest) {
-        Packing.of(scope, entries, false)
+        MessagePacker.of(scope, entries, false)
                 .forEach(message -> send(message.setRoute(rest).build(), peer));
         entries.forEach(entry -> shown(peer, entry.name()));
     }
@@ -154,7 +154,7 @@ final class Spread {
                     .filter(each -> !each.getValue().contains(neighbour))
                     .map(Map.Entry::getKey)
                     .toList();
-            Packing.names(scope, names).forEach(message -> peers.send(message, neighbour));
+            MessagePacker.names(scope, names).forEach(message -> peers.send(message, neighbour));
         }
         unnamed.clear();
         naming.set(BETWEEN_NAMINGS, this::name);

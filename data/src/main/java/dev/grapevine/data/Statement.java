@@ -13,13 +13,17 @@ import java.util.Optional;
  * @param overruled the words of others that it answers, where that matters
  */
 public record Statement(
-        String collection, String key, Optional<ByteString> value, Optional<Duration> timeToLive, Overruled overruled) {
+        String collection,
+        String key,
+        Optional<ByteString> value,
+        Optional<Duration> timeToLive,
+        VersionVector overruled) {
     public static Statement of(String collection, String key, ByteString value) {
-        return new Statement(collection, key, Optional.of(value), Optional.empty(), Overruled.NOTHING);
+        return new Statement(collection, key, Optional.of(value), Optional.empty(), VersionVector.NOTHING);
     }
 
     public static Statement deletion(String collection, String key) {
-        return new Statement(collection, key, Optional.empty(), Optional.empty(), Overruled.NOTHING);
+        return new Statement(collection, key, Optional.empty(), Optional.empty(), VersionVector.NOTHING);
     }
 
     public Statement withTimeToLive(Duration changed) {
@@ -28,6 +32,6 @@ public record Statement(
 
     /** The same as an answer to all that was said under its key. */
     public Statement answering(Slot said) {
-        return new Statement(collection, key, value, timeToLive, Overruled.by(said));
+        return new Statement(collection, key, value, timeToLive, VersionVector.by(said));
     }
 }

@@ -93,7 +93,7 @@ class ConvergenceTest {
                     .toByteString();
             DataEntry entry = DataEntry.newBuilder()
                     .setContent(content)
-                    .setSignature(liar.identity.sign(Claim.signedBytes(content)))
+                    .setSignature(liar.identity.sign(UnverifiedEntry.signedBytes(content)))
                     .build();
             liar.send(
                     Extension.newBuilder()

@@ -42,7 +42,7 @@ class IntakeTest {
         send(
                 DataEntry.newBuilder()
                         .setContent(bytes)
-                        .setSignature(signer.sign(Claim.signedBytes(bytes)))
+                        .setSignature(signer.sign(UnverifiedEntry.signedBytes(bytes)))
                         .build(),
                 signer);
     }
@@ -135,7 +135,7 @@ class IntakeTest {
         long end = latest.plus(Duration.ofDays(7)).toEpochMilli();
         send(content(liar.identity).setEnd(end).setValue(ByteString.copyFromUtf8("latest")), liar.identity);
         ByteString good = content(honest.identity).setEnd(end).build().toByteString();
-        ByteString signature = honest.identity.sign(Claim.signedBytes(good));
+        ByteString signature = honest.identity.sign(UnverifiedEntry.signedBytes(good));
         for (long forgery = 0; forgery < Long.getLong("data.forgeries", 2_000); forgery++) {
             byte[] forged = good.concat(signature).toByteArray();
             forged[random.nextInt(forged.length)] ^= (byte) (1 << random.nextInt(8));

@@ -93,7 +93,8 @@ class ReadingTest {
         }
         take(
                 store,
-                Words.entry(step.peer, number, Counting.addition(store, "counter/test", "run" + step.peer, number)));
+                Words.entry(
+                        step.peer, number, CounterShares.addition(store, "counter/test", "run" + step.peer, number)));
         for (SetRule rule : List.of(SetRule.GROWING, SetRule.ONCE, SetRule.MOST_CHANGES)) {
             String collection = "set/" + rule;
             try {
@@ -146,7 +147,7 @@ class ReadingTest {
             assertThat(isIn(SetRule.ONCE, store, name)).isEqualTo(isThereOnce(heard, key));
             assertThat(isIn(SetRule.MOST_CHANGES, store, name)).isEqualTo(changes(heard, key) % 2 == 1);
         }
-        assertThat(Counting.total(store, "counter/test", Words.NOW))
+        assertThat(CounterShares.total(store, "counter/test", Words.NOW))
                 .isEqualTo(heard.stream().mapToLong(Word::number).sum());
     }
 

@@ -222,7 +222,7 @@ class SharedEntriesTest {
         for (int round = 1; round <= 3; round++) {
             for (Peer peer : network.peers) {
                 peer.data.write(
-                        Scope.EVERYBODY, held -> Counting.addition(held, "counter/jobs", peer.data.session(), 10));
+                        Scope.EVERYBODY, held -> CounterShares.addition(held, "counter/jobs", peer.data.session(), 10));
             }
             network.run(Duration.ofSeconds(1));
         }
@@ -231,7 +231,7 @@ class SharedEntriesTest {
         network.run(Duration.ofSeconds(20));
 
         assertThat(network.peers)
-                .allSatisfy(peer -> assertThat(Counting.total(peer.store(), "counter/jobs", peer.node.wallTime()))
+                .allSatisfy(peer -> assertThat(CounterShares.total(peer.store(), "counter/jobs", peer.node.wallTime()))
                         .isEqualTo(150));
     }
 

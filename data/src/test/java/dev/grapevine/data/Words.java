@@ -33,10 +33,10 @@ final class Words {
         ByteString bytes = content.build().toByteString();
         DataEntry signed = DataEntry.newBuilder()
                 .setContent(bytes)
-                .setSignature(identity.sign(Claim.signedBytes(bytes)))
+                .setSignature(identity.sign(UnverifiedEntry.signedBytes(bytes)))
                 .build();
         return new Entry(
-                Claim.of(signed).value(),
+                UnverifiedEntry.of(signed).value(),
                 new ValidIdentity(identity.pkiId(), identity.mspId(), identity.serialized(), Instant.MAX));
     }
 }

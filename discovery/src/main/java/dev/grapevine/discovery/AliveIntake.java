@@ -3,83 +3,139 @@ package dev.grapevine.discovery;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.Verdict;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 
-/** Alive messages that were pushed to us: what is news is checked once, enters the table and is passed on. */
+/**
+ * The way of an alive message: read it, drop it unless it is news, verify it on a worker, enter it in the table, pass it on. Membership
+ * requests and responses carry alive messages too, and use the steps {@link #isNews} and {@link #admit}.
+ */
 final class AliveIntake {
+    private final NodePorts ports;
+    private final OwnAlive own;
     private final MembershipTable table;
-    private final AliveAdmission admission;
+    private final FailureWatch failures;
     private final AliveVerifier verifier;
     private final AliveSpread spread;
     private final Meters.Counter duplicates;
-    private final Set<ByteString> beingChecked = new HashSet<>();
+    private final Set<ByteString> beingVerified = new HashSet<>();
+    private Predicate<NetworkMember> wanted = any -> true;
 
     AliveIntake(
             NodePorts ports,
+            OwnAlive own,
             MembershipTable table,
-            AliveAdmission admission,
+            FailureWatch failures,
             AliveVerifier verifier,
             AliveSpread spread) {
+        this.ports = ports;
+        this.own = own;
         this.table = table;
-        this.admission = admission;
+        this.failures = failures;
         this.verifier = verifier;
         this.spread = spread;
         this.duplicates = ports.meters().counter("gossip_discovery_duplicates");
     }
 
-    void receive(Alive alive, ReceivedMessage source) {
-        PkiId sender = source.sender().pkiId();
-        if (admission.isWorthChecking(alive)) {
-            check(alive, source, sender);
-        } else if (!passOnKnown(alive, sender)) {
+    /** A peer that the program does not want is no member. */
+    void admitOnly(Predicate<NetworkMember> fits) {
+        wanted = fits;
+    }
+
+    /** @param source the message itself if it was pushed, else the probe or rumour that carried it */
+    void receive(SignedGossipMessage message, ReceivedMessage source) {
+        Verdict<Alive> read = Alive.read(message);
+        if (!read.isAccepted()) {
+            ports.reject(source.sender(), read.rejection());
+        } else if (!isNews(read.value())) {
+            passOnKnown(read.value(), source);
+        } else if (!beingVerified.add(message.wire())) {
+            // Several peers send copies at almost the same time, and one verification is enough for all copies.
             duplicates.increment();
+        } else {
+            verifier.verify(List.of(read.value()), source, genuine -> {
+                beingVerified.remove(message.wire());
+                genuine.forEach(alive -> admitAndPassOn(alive, source));
+            });
         }
     }
 
-    /** Copies of one message arrive from several peers at almost the same time; one check is enough for all. */
-    private void check(Alive alive, ReceivedMessage source, PkiId sender) {
-        ByteString wire = alive.message().wire();
-        if (!beingChecked.add(wire)) {
-            duplicates.increment();
+    private void admitAndPassOn(Alive alive, ReceivedMessage source) {
+        var before = table.find(alive.pkiId()).filter(KnownPeer::isAlive).map(KnownPeer::member);
+        if (!admit(alive)) {
+            passOnKnown(alive, source);
             return;
         }
+        var after = table.find(alive.pkiId());
         boolean byRumour = source.message().type() != ContentCase.ALIVE_MSG;
-        verifier.verify(List.of(alive), source, genuine -> {
-            beingChecked.remove(wire);
-            genuine.forEach(each -> finish(each, sender, byRumour));
-        });
+        spread.spread(alive, source.sender().pkiId(), byRumour || !before.equals(after.map(KnownPeer::member)));
+        after.ifPresent(KnownPeer::markPushed);
     }
 
-    private void finish(Alive alive, PkiId sender, boolean byRumour) {
-        if (admit(alive, sender, byRumour)) {
-            table.find(alive.pkiId()).ifPresent(KnownPeer::markPushed);
-        } else if (!passOnKnown(alive, sender)) {
-            duplicates.increment();
-        }
+    /** A message that a membership response brought first still has to travel on. The table's copy is verified. */
+    private void passOnKnown(Alive alive, ReceivedMessage source) {
+        table.find(alive.pkiId())
+                .filter(peer -> peer.isUnpushedCopy(alive))
+                .ifPresentOrElse(
+                        peer -> {
+                            peer.markPushed();
+                            spread.spread(peer.last(), source.sender().pkiId(), true);
+                        },
+                        duplicates::increment);
     }
 
-    /** Takes a genuine message that is news, and passes it on. */
-    boolean admit(Alive alive, PkiId sender, boolean matters) {
-        var before = table.find(alive.pkiId()).filter(KnownPeer::isAlive).map(KnownPeer::member);
-        if (!admission.admit(alive)) {
+    /** Whether a message would change anything if it were genuine; no other message is worth a verification. */
+    boolean isNews(Alive alive) {
+        return isOurs(alive) ? own.isOutdatedBy(alive) : table.isNews(alive);
+    }
+
+    /** {@link #isNews} for a message from a list of the dead. A message about this peer counts in either list: it bears our signature. */
+    boolean isNewsOfDead(Alive alive) {
+        return isOurs(alive) ? own.isOutdatedBy(alive) : table.isNewsOfDead(alive);
+    }
+
+    /**
+     * Enters a verified message, unless a newer one came during the verification.
+     *
+     * @return whether the table has taken the message
+     */
+    boolean admit(Alive alive) {
+        if (!isNews(alive)) {
             return false;
         }
-        var after = table.find(alive.pkiId()).map(KnownPeer::member);
-        spread.spread(alive, sender, matters || !before.equals(after));
+        if (isOurs(alive)) {
+            own.outlive(alive);
+            return false;
+        }
+        if (!wanted.test(alive.member(""))) {
+            failures.forget(alive.pkiId());
+            return false;
+        }
+        // Before the table, whose listeners may purge the peer at once.
+        failures.heard(alive);
+        table.learnAlive(alive);
+        own.hasCompany();
         return true;
     }
 
-    /** A statement that a membership response taught us first still has to travel on; the copy we hold has been checked. */
-    private boolean passOnKnown(Alive alive, PkiId sender) {
-        var unpushed = table.find(alive.pkiId()).filter(peer -> peer.isUnpushedCopy(alive));
-        unpushed.ifPresent(peer -> {
-            peer.markPushed();
-            spread.spread(peer.last(), sender, true);
-        });
-        return unpushed.isPresent();
+    /** {@link #admit} for a message from a list of the dead. */
+    void admitDead(Alive alive) {
+        if (!isNewsOfDead(alive)) {
+            return;
+        }
+        if (isOurs(alive)) {
+            own.outlive(alive);
+        } else {
+            table.learnDead(alive, "");
+        }
+    }
+
+    private boolean isOurs(Alive alive) {
+        return alive.pkiId().equals(own.pkiId());
     }
 }

@@ -3,11 +3,12 @@ package dev.grapevine.discovery;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.RateLimit;
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.discovery.liveness.LivenessListener;
 import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
@@ -42,14 +43,13 @@ public final class Discovery implements Membership {
     private final MembershipRequests requests;
     private final MembershipDigests digests;
     private final AliveIntake intake;
-    private final RequestAnswerer answerer;
+    private final MembershipResponder answerer;
     private final ResponseReader reader;
     private final Connector connector;
     private final Reconnector reconnector;
     private final SnapshotKeeper snapshots;
     private final AliveVerifier verifier;
     private final PeriodicTasks periodic;
-    private Predicate<NetworkMember> wanted = any -> true;
     private boolean running;
 
     /**
@@ -70,8 +70,13 @@ public final class Discovery implements Membership {
         this.periodic = new PeriodicTasks(ports.scheduler());
         this.own = new OwnAlive(config, ports.scheduler(), ports.self(), incarnations);
         this.table = new MembershipTable(ports, listeners, config.probes());
-        LivenessAdapter adapter = new LivenessAdapter(ports, own, table);
-        this.swim = new Swim(config.detection().swim(), own.pkiId(), ports.scheduler(), ports.meters(), adapter);
+        this.swim = new Swim(
+                config.detection().swim(),
+                own.pkiId(),
+                ports.scheduler(),
+                ports.meters(),
+                new LivenessAdapter(ports, own, table),
+                new Findings());
         this.neighbourhood = ports.neighbourhood();
         this.heartbeats = new Heartbeats(ports, push, own, table, neighbourhood);
         AliveSpread spread = new AliveSpread(config.probes(), push, swim);
@@ -79,16 +84,14 @@ public final class Discovery implements Membership {
         listeners.add(new RingKeeper(config.extensions(), swim));
         this.requests = new MembershipRequests(ports, own);
         this.digests = new MembershipDigests(ports, neighbourhood, own, table);
-        AliveAdmission admission = new AliveAdmission(own, table, failures, member -> wanted.test(member));
         this.verifier = new AliveVerifier(ports, swim::isSuspected);
-        this.intake = new AliveIntake(ports, table, admission, verifier, spread);
-        adapter.connect(intake, failures);
+        this.intake = new AliveIntake(ports, own, table, failures, verifier, spread);
         // Of one peer ten at once after a pause, then one a second: an answer is large, a request is not.
         RateLimit limit = new RateLimit(ports.scheduler(), 1, 10, 10_000);
-        this.answerer = new RequestAnswerer(
-                config.probes(), ports, limit, own, table, admission, verifier, spread, digests, swim);
+        this.answerer = new MembershipResponder(
+                config.probes(), ports, limit, own, table, intake, verifier, spread, digests, swim);
         this.reconnector = new Reconnector(config, ports, table, requests, swim);
-        this.reader = new ResponseReader(ports, table, admission, verifier, reconnector, spread, digests);
+        this.reader = new ResponseReader(ports, table, intake, verifier, reconnector, spread, digests);
         this.connector = new Connector(config, ports, own, requests);
         this.snapshots = new SnapshotKeeper(store, ports, table, own);
     }
@@ -137,7 +140,7 @@ public final class Discovery implements Membership {
             return;
         }
         switch (received.message().type()) {
-            case ALIVE_MSG -> handleAlive(received);
+            case ALIVE_MSG -> intake.receive(received.message(), received);
             case MEM_REQ -> answerer.receive(received);
             case MEM_RES -> {
                 connector.answered(received.message().message().getNonce());
@@ -157,15 +160,6 @@ public final class Discovery implements Membership {
             answerer.receive(extension.getMembershipDigest(), received);
         } else {
             swim.receive(extension, received);
-        }
-    }
-
-    private void handleAlive(ReceivedMessage received) {
-        Verdict<Alive> alive = Alive.read(received.message());
-        if (alive.isAccepted()) {
-            intake.receive(alive.value(), received);
-        } else {
-            ports.reject(received.sender(), alive.rejection());
         }
     }
 
@@ -204,7 +198,7 @@ public final class Discovery implements Membership {
 
     /** Takes for members only those that fit; before {@link #start}. */
     public void admit(Predicate<NetworkMember> fits) {
-        wanted = fits;
+        intake.admitOnly(fits);
     }
 
     /** The anchors of a channel that was left may be forgotten like anybody else. */
@@ -321,5 +315,23 @@ public final class Discovery implements Membership {
     @Override
     public boolean isAlive(PkiId pkiId) {
         return pkiId.equals(own.pkiId()) || table.isAlive(pkiId);
+    }
+
+    /** Routes the findings of the probes, as {@link #handle} routes the messages of the links. */
+    private final class Findings implements LivenessListener {
+        @Override
+        public void alive(SignedGossipMessage message, ReceivedMessage source) {
+            intake.receive(message, source);
+        }
+
+        @Override
+        public void failed(PkiId peer, String why) {
+            failures.failed(peer, why);
+        }
+
+        @Override
+        public void departed(PkiId peer, Timestamp time) {
+            failures.departed(peer, time);
+        }
     }
 }

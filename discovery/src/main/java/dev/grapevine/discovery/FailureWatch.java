@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Timestamp;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -108,7 +109,9 @@ final class FailureWatch {
         }
     }
 
-    void departed(PkiId pkiId) {
+    void departed(PkiId pkiId, Timestamp time) {
+        table.find(pkiId)
+                .ifPresent(known -> known.outdate(time, ports.scheduler().wallNanos()));
         if (table.isAlive(pkiId)) {
             bury(pkiId, "it has left");
         }

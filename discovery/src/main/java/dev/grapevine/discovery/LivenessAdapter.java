@@ -10,44 +10,27 @@ import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
-import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.Extension;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The membership, the links and the identities as the liveness protocol wants to see them. */
+/** Gives {@link dev.grapevine.discovery.liveness.Swim} its view of the membership table, the links and the identities. */
 final class LivenessAdapter implements LivenessPorts {
     private final NodePorts ports;
     private final OwnAlive own;
     private final MembershipTable table;
     private final StatementVerifier verifier;
-    private @Nullable AliveIntake intake;
-    private @Nullable FailureWatch failures;
 
     LivenessAdapter(NodePorts ports, OwnAlive own, MembershipTable table) {
         this.ports = ports;
         this.own = own;
         this.table = table;
         this.verifier = new StatementVerifier(ports);
-    }
-
-    /** Gives it what is built on top of the liveness protocol; to be called before anything else. */
-    void connect(AliveIntake takesAlive, FailureWatch buries) {
-        intake = takesAlive;
-        failures = buries;
-    }
-
-    private static <T> T connected(@Nullable T part) {
-        if (part == null) {
-            throw new IllegalStateException("connect comes first");
-        }
-        return part;
     }
 
     @Override
@@ -127,16 +110,6 @@ final class LivenessAdapter implements LivenessPorts {
     }
 
     @Override
-    public void alive(SignedGossipMessage message, ReceivedMessage source) {
-        Verdict<Alive> alive = Alive.read(message);
-        if (alive.isAccepted()) {
-            connected(intake).receive(alive.value(), source);
-        } else {
-            ports.reject(source.sender(), alive.rejection());
-        }
-    }
-
-    @Override
     public void verify(SignedGossipMessage statement, PkiId signer, ReceivedMessage source, Runnable genuine) {
         verifier.verify(statement, signer, source, genuine);
     }
@@ -149,18 +122,6 @@ final class LivenessAdapter implements LivenessPorts {
     @Override
     public void reject(ReceivedMessage source, String reason, String detail) {
         ports.reject(source.sender(), reason, detail);
-    }
-
-    @Override
-    public void failed(PkiId peer, String why) {
-        connected(failures).failed(peer, why);
-    }
-
-    @Override
-    public void departed(PkiId peer, Timestamp time) {
-        table.find(peer)
-                .ifPresent(known -> known.outdate(time, ports.scheduler().wallNanos()));
-        connected(failures).departed(peer);
     }
 
     /**

@@ -16,7 +16,7 @@ import org.hyperledger.fabric.protos.gossip.MembershipResponse;
 record ResponseReader(
         NodePorts ports,
         MembershipTable table,
-        AliveAdmission admission,
+        AliveIntake intake,
         AliveVerifier verifier,
         Reconnector reconnector,
         AliveSpread spread,
@@ -24,32 +24,32 @@ record ResponseReader(
 
     void receive(ReceivedMessage received) {
         MembershipResponse response = received.message().message().getMemRes();
-        if (response.getAliveCount() + response.getDeadCount() > RequestAnswerer.MAX_ITEMS) {
+        if (response.getAliveCount() + response.getDeadCount() > MembershipResponder.MAX_ITEMS) {
             ports.reject(
                     received.sender(),
                     "oversized-response",
-                    "more than " + RequestAnswerer.MAX_ITEMS + " peers; the rest is left");
+                    "more than " + MembershipResponder.MAX_ITEMS + " peers; the rest is left");
         }
-        List<Alive> alive = read(response.getAliveList(), RequestAnswerer.MAX_ITEMS, received);
+        List<Alive> alive = read(response.getAliveList(), MembershipResponder.MAX_ITEMS, received);
         reconnector.contradicted(
                 received.sender().pkiId(),
-                alive.stream().filter(each -> !admission.isWorthChecking(each)).toList());
+                alive.stream().filter(each -> !intake.isNews(each)).toList());
         learn(
                 alive.stream()
-                        .filter(each -> admission.isWorthChecking(each) && !verifier.isBeingChecked(each))
+                        .filter(each -> intake.isNews(each) && !verifier.isBeingChecked(each))
                         .toList(),
                 received);
-        int roomForDead = Math.max(0, RequestAnswerer.MAX_ITEMS - response.getAliveCount());
+        int roomForDead = Math.max(0, MembershipResponder.MAX_ITEMS - response.getAliveCount());
         List<Alive> dead = read(response.getDeadList(), roomForDead, received).stream()
-                .filter(admission::isWorthCheckingAsDead)
+                .filter(intake::isNewsOfDead)
                 .toList();
-        verifier.verify(dead, received, genuine -> genuine.forEach(admission::admitDead));
+        verifier.verify(dead, received, genuine -> genuine.forEach(intake::admitDead));
     }
 
     private void learn(List<Alive> alive, ReceivedMessage received) {
         verifier.verify(alive, received, genuine -> {
             genuine.forEach(each -> admit(each, received.sender().pkiId()));
-            if (received.message().message().getMemRes().getAliveCount() >= RequestAnswerer.MAX_INTRODUCED) {
+            if (received.message().message().getMemRes().getAliveCount() >= MembershipResponder.MAX_INTRODUCED) {
                 digests.askForMore();
             }
         });
@@ -61,7 +61,7 @@ record ResponseReader(
      */
     private void admit(Alive alive, PkiId sender) {
         boolean isFirstAnswer = alive.pkiId().equals(sender) && !table.isAlive(sender);
-        if (admission.admit(alive) && isFirstAnswer && !ports.isOwnOrganisation(sender)) {
+        if (intake.admit(alive) && isFirstAnswer && !ports.isOwnOrganisation(sender)) {
             spread.newcomer(alive);
         }
     }

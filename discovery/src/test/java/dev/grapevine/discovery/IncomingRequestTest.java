@@ -55,7 +55,7 @@ class IncomingRequestTest extends Addressee {
     void aResponseWithMorePeersThanAllowedIsReadUpToTheLimit() {
         MembershipResponse.Builder endless = MembershipResponse.newBuilder();
         endless.addAlive(alive(other, 100, 1).envelope());
-        for (int i = 0; i < RequestAnswerer.MAX_ITEMS; i++) {
+        for (int i = 0; i < MembershipResponder.MAX_ITEMS; i++) {
             endless.addAlive(Envelope.getDefaultInstance());
         }
 

@@ -24,7 +24,7 @@ public final class Subscriptions<P extends NodeParts> {
 
     /** Shows messages of authenticated peers, with the means to answer. */
     Subscription messages(Predicate<ReceivedMessage> fits, Executor executor, Consumer<ReceivedMessage> receiver) {
-        InOrder ordered = new InOrder(executor);
+        SerialExecutor ordered = new SerialExecutor(executor);
         Consumer<ReceivedMessage> tap = received -> {
             if (fits.test(received)) {
                 ReceivedMessage copy = new AnswerableMessage(received, runtime.loop()::execute);
@@ -38,7 +38,7 @@ public final class Subscriptions<P extends NodeParts> {
     }
 
     Subscription membership(Executor executor, MembershipListener listener) {
-        InOrder ordered = new InOrder(executor);
+        SerialExecutor ordered = new SerialExecutor(executor);
         MembershipListener off = new OrderedMembership(ordered, listener);
         return subscribe(
                 ordered,
@@ -58,12 +58,12 @@ public final class Subscriptions<P extends NodeParts> {
             Consumer<T> listener,
             BiConsumer<P, Consumer<T>> add,
             BiConsumer<P, Consumer<T>> remove) {
-        InOrder ordered = new InOrder(executor);
+        SerialExecutor ordered = new SerialExecutor(executor);
         Consumer<T> off = event -> ordered.execute(() -> listener.accept(event));
         return subscribe(ordered, parts -> add.accept(parts, off), parts -> remove.accept(parts, off));
     }
 
-    private Subscription subscribe(InOrder ordered, Consumer<P> add, Consumer<P> remove) {
+    private Subscription subscribe(SerialExecutor ordered, Consumer<P> add, Consumer<P> remove) {
         runtime.attach(add);
         return () -> {
             ordered.close();

@@ -27,7 +27,9 @@ public final class RecordedNetwork {
     /** Modules lie one folder below the project's, or two. */
     private static Path root() {
         Path besideTheModule = Path.of("..", "testing", "test-data");
-        return Files.isDirectory(besideTheModule) ? besideTheModule : Path.of("..").resolve(besideTheModule);
+        return Files.isDirectory(besideTheModule)
+                ? besideTheModule
+                : Path.of("..").resolve(besideTheModule);
     }
 
     /** A file or folder, by its path below {@code test-data}. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Bounds what those may take of a server who have not proven who they are, whichever service they call. A call is charged
  * for what it brings until it is served; that is when its request is complete or, if it is gossip's, when the peer has proven who it is.
- * {@link AdmissionLimits} says how much there is, {@link Visitors} who is cut off when there is no more.
+ * {@link AdmissionLimits} says how much there is, {@link InboundConnections} who is cut off when there is no more.
  */
 public final class Admission {
     /** Streams that a client may reset in so many seconds before its connection is cut; one that gives up a call does that once. */
@@ -35,7 +35,7 @@ public final class Admission {
     private static final int RESETS_SECONDS = 30;
 
     private final AdmissionLimits limits;
-    private final Visitors visitors;
+    private final InboundConnections visitors;
     private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
     private volatile @Nullable Channel held;
     private boolean holds;
@@ -43,12 +43,12 @@ public final class Admission {
     /** Tells a connection from others by its two addresses, as gRPC does not say which channel is whose. */
     private record Ends(SocketAddress remote, SocketAddress local) {}
 
-    private record Arrival(Channel channel, Visitor visitor) {}
+    private record Arrival(Channel channel, InboundConnection visitor) {}
 
     /** @param refused told whom we have cut off, by address, and why; on any thread */
     public Admission(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
         this.limits = limits;
-        this.visitors = new Visitors(limits, refused);
+        this.visitors = new InboundConnections(limits, refused);
     }
 
     /** Has the server that is guarded next take its port and accept nobody: who connects waits until {@link #open}. */
@@ -87,7 +87,7 @@ public final class Admission {
     }
 
     /** Hosts whose handshakes the bundled BoringSSL has failed at. */
-    RareSides rareClients() {
+    JdkTlsFallback rareClients() {
         return visitors.rareClients();
     }
 
@@ -125,7 +125,8 @@ public final class Admission {
         @Override
         public void channelRead(ChannelHandlerContext context, Object accepted) {
             Channel channel = (Channel) accepted;
-            Visitor visitor = new Visitor(String.valueOf(channel.remoteAddress()), () -> cut(channel));
+            InboundConnection visitor =
+                    new InboundConnection(String.valueOf(channel.remoteAddress()), () -> cut(channel));
             channel.pipeline().addFirst(new Step(visitor));
             Ends ends = new Ends(channel.remoteAddress(), channel.localAddress());
             arrivals.put(ends, new Arrival(channel, visitor));
@@ -150,9 +151,9 @@ public final class Admission {
 
     /** Stands before all other handlers of a connection. */
     private final class Step extends ChannelInboundHandlerAdapter {
-        private final Visitor visitor;
+        private final InboundConnection visitor;
 
-        Step(Visitor visitor) {
+        Step(InboundConnection visitor) {
             this.visitor = visitor;
         }
 
@@ -194,7 +195,7 @@ public final class Admission {
                     limits.introduction(),
                     arrival.channel().pipeline().get(Http2ConnectionHandler.class));
             return transport.toBuilder()
-                    .set(Request.OF_TRANSPORT, arrival.visitor())
+                    .set(InboundCall.OF_TRANSPORT, arrival.visitor())
                     .build();
         }
     }

@@ -17,7 +17,7 @@ final class ClientStream extends GrpcStream {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final ClientCall<ByteString, ByteString> call;
-    private final Allowance allowance;
+    private final HandshakeByteLimit allowance;
     private final Runnable released;
     private boolean identified;
     private volatile boolean finished;
@@ -26,7 +26,7 @@ final class ClientStream extends GrpcStream {
     ClientStream(
             ClientCall<ByteString, ByteString> call,
             Scheduler scheduler,
-            Allowance allowance,
+            HandshakeByteLimit allowance,
             ByteString localTlsHash,
             Runnable released) {
         super(scheduler, localTlsHash);

@@ -205,7 +205,7 @@ public final class GrpcTransport implements Transport {
     private FrameStream openStream(PeerChannels.PeerChannel channel) {
         AtomicReference<ClientCall<ByteString, ByteString>> call = new AtomicReference<>();
         int limit = CommLimits.HANDSHAKE_BYTES;
-        Allowance allowance = new Allowance(
+        HandshakeByteLimit allowance = new HandshakeByteLimit(
                 limit, () -> call.get().cancel("more than " + limit + " bytes before the handshake", null));
         CallOptions options = CallOptions.DEFAULT
                 .withOnReadyThreshold(READY_THRESHOLD)

@@ -22,12 +22,13 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     private static final int FRAME = 256;
 
     private final Http2ConnectionHandler http2;
-    private final Visitors visitors;
-    private final Visitor visitor;
+    private final InboundConnections visitors;
+    private final InboundConnection visitor;
     private final int introduction;
     private final Http2LocalFlowController window;
 
-    private RequestFrames(Visitors visitors, Visitor visitor, int introduction, Http2ConnectionHandler http2) {
+    private RequestFrames(
+            InboundConnections visitors, InboundConnection visitor, int introduction, Http2ConnectionHandler http2) {
         super(http2.decoder().frameListener());
         this.http2 = http2;
         this.window = http2.decoder().flowController();
@@ -42,7 +43,8 @@ final class RequestFrames extends Http2FrameListenerDecorator {
      * @param introduction bytes that a call of gossip may bring before its peer has proven who it is; what fits the window of the stream may
      *     be on its way behind that, because a peer does not wait until we have looked at it
      */
-    static void watch(Visitors visitors, Visitor visitor, int introduction, Http2ConnectionHandler http2) {
+    static void watch(
+            InboundConnections visitors, InboundConnection visitor, int introduction, Http2ConnectionHandler http2) {
         RequestFrames frames = new RequestFrames(visitors, visitor, introduction, http2);
         http2.decoder().frameListener(frames);
         http2.connection().addListener(new Http2ConnectionAdapter() {
@@ -54,7 +56,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     }
 
     private void end(int streamId) {
-        Request request = visitor.requests.remove(streamId);
+        InboundCall request = visitor.requests.remove(streamId);
         if (request != null) {
             request.end();
         }
@@ -74,9 +76,9 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         boolean gossip = String.valueOf(headers.path()).startsWith("/" + GossipMethods.SERVICE);
         visitor.requests.computeIfAbsent(
                 streamId,
-                begins -> new Request(
+                begins -> new InboundCall(
                         visitors, visitor, gossip, () -> context.executor().execute(() -> reset(context, streamId))));
-        headers.setLong(Request.STREAM, streamId);
+        headers.setLong(InboundCall.STREAM, streamId);
         super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
     }
 
@@ -89,7 +91,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     @Override
     public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
             throws Http2Exception {
-        Request request = visitor.requests.get(streamId);
+        InboundCall request = visitor.requests.get(streamId);
         if (request == null || request.isTrusted()) {
             return super.onDataRead(context, streamId, data, padding, endOfStream);
         }
@@ -121,7 +123,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
 
     @Override
     public void onRstStreamRead(ChannelHandlerContext context, int streamId, long errorCode) throws Http2Exception {
-        Request request = visitor.requests.get(streamId);
+        InboundCall request = visitor.requests.get(streamId);
         if (request != null) {
             request.cancel();
         }

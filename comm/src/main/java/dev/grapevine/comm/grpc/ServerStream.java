@@ -12,11 +12,14 @@ import io.grpc.Status;
 /** A stream that the other side has opened. */
 final class ServerStream extends GrpcStream {
     private final ServerCall<ByteString, ByteString> call;
-    private final Request request;
+    private final InboundCall request;
     private boolean closed;
 
     ServerStream(
-            ServerCall<ByteString, ByteString> call, Scheduler scheduler, Request request, ByteString localTlsHash) {
+            ServerCall<ByteString, ByteString> call,
+            Scheduler scheduler,
+            InboundCall request,
+            ByteString localTlsHash) {
         super(scheduler, localTlsHash);
         this.call = call;
         this.request = request;

@@ -29,7 +29,7 @@ final class ServerStreams implements ServerCallHandler<ByteString, ByteString> {
     @Override
     public ServerCall.Listener<ByteString> startCall(ServerCall<ByteString, ByteString> call, Metadata headers) {
         Consumer<FrameStream> to = acceptor;
-        Request request = Request.of(call, headers);
+        InboundCall request = InboundCall.of(call, headers);
         if (to == null || request == null) {
             String why = to == null ? "not accepting gossip" : "the server has no admission";
             call.close(Status.UNAVAILABLE.withDescription(why), new Metadata());

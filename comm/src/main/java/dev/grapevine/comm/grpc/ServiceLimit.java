@@ -51,16 +51,16 @@ final class ServiceLimit implements ServerInterceptor {
         if (GossipMethods.SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
             return next.startCall(call, headers);
         }
-        Limited<Q, A> limited = new Limited<>(call, Request.of(call, headers));
+        Limited<Q, A> limited = new Limited<>(call, InboundCall.of(call, headers));
         return limited.from(next.startCall(limited, headers));
     }
 
     /** One call, as the service sees it. */
     private final class Limited<Q, A> extends SimpleForwardingServerCall<Q, A> {
-        private final @Nullable Request request;
+        private final @Nullable InboundCall request;
         private final AtomicReference<Place> place = new AtomicReference<>(Place.NONE);
 
-        Limited(ServerCall<Q, A> call, @Nullable Request request) {
+        Limited(ServerCall<Q, A> call, @Nullable InboundCall request) {
             super(call);
             this.request = request;
         }

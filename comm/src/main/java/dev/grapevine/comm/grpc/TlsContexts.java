@@ -40,13 +40,13 @@ final class TlsContexts {
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
     /** Of the servers that we dial. */
-    private static final RareSides SERVERS = new RareSides();
+    private static final JdkTlsFallback SERVERS = new JdkTlsFallback();
 
     private TlsContexts() {}
 
     /** @param clients by host, as {@link Admission} finds them */
-    static SslContext server(TlsSettings settings, ClientTrust trust, RareSides clients) {
-        OneKey own = new OneKey(settings.server());
+    static SslContext server(TlsSettings settings, ClientTrust trust, JdkTlsFallback clients) {
+        SingleKeyManager own = new SingleKeyManager(settings.server());
         return own.isRare()
                 ? server(settings, trust, own, true)
                 : new EitherTls(
@@ -55,7 +55,7 @@ final class TlsContexts {
                         clients::contains);
     }
 
-    private static SslContext server(TlsSettings settings, ClientTrust trust, OneKey own, boolean java) {
+    private static SslContext server(TlsSettings settings, ClientTrust trust, SingleKeyManager own, boolean java) {
         SslContextBuilder builder = SslContextBuilder.forServer(own)
                 .trustManager(trust)
                 .clientAuth(settings.clientAuthRequired() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL);
@@ -64,7 +64,8 @@ final class TlsContexts {
 
     /** @param anywhere whether a server's certificate may name any host */
     static SslContext client(Optional<? extends KeyManager> own, List<X509Certificate> roots, boolean anywhere) {
-        return own.filter(key -> key instanceof OneKey one && one.isRare()).isPresent()
+        return own.filter(key -> key instanceof SingleKeyManager one && one.isRare())
+                        .isPresent()
                 ? client(own, roots, anywhere, true)
                 : new EitherTls(
                         client(own, roots, anywhere, false), () -> client(own, roots, anywhere, true), SERVERS::toggle);
@@ -142,7 +143,7 @@ final class TlsContexts {
 
         @Override
         public SSLEngine newEngine(ByteBufAllocator buffers) {
-            return of(Visitor.arriving()).newEngine(buffers);
+            return of(InboundConnection.arriving()).newEngine(buffers);
         }
 
         @Override
@@ -208,10 +209,10 @@ final class TlsContexts {
     private static final class ServerTrust extends EngineTrust {
         private final X509ExtendedTrustManager anchored;
         private final boolean anywhere;
-        private final RareSides servers;
+        private final JdkTlsFallback servers;
 
         /** @param servers told of each server that has shown a certificate of which kind its key is */
-        ServerTrust(List<X509Certificate> roots, boolean anywhere, RareSides servers) {
+        ServerTrust(List<X509Certificate> roots, boolean anywhere, JdkTlsFallback servers) {
             this.anywhere = anywhere;
             this.servers = servers;
             this.anchored = TlsTrust.manager(roots);

@@ -75,7 +75,7 @@ public record TlsCredentials(List<X509Certificate> chain, PrivateKey key) {
 
     /** Presents this certificate to whoever asks for one, whichever authorities it names. */
     public X509ExtendedKeyManager keyManager() {
-        return new OneKey(this);
+        return new SingleKeyManager(this);
     }
 
     /** SHA-256 of the DER of the leaf, by which handshakes name this certificate. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 final class UnreadAnswers {
     private final long limit;
-    private final Map<Request, Answer> all = new LinkedHashMap<>();
+    private final Map<InboundCall, Answer> all = new LinkedHashMap<>();
     private long bytes;
 
     private record Answer(long bytes, long since) {}
@@ -24,39 +24,39 @@ final class UnreadAnswers {
     }
 
     /** A client has so many bytes before it, and takes none at the moment. */
-    void add(Request request, long size) {
+    void add(InboundCall request, long size) {
         synchronized (this) {
             remove(request);
             all.put(request, new Answer(size, System.nanoTime()));
             bytes += size;
         }
-        for (Optional<Request> greedy = excess(); greedy.isPresent(); greedy = excess()) {
+        for (Optional<InboundCall> greedy = excess(); greedy.isPresent(); greedy = excess()) {
             greedy.get()
                     .refuse(new Rejection("unread-answer", "it left most of " + limit + " bytes of answers unread"));
         }
     }
 
-    private synchronized Optional<Request> excess() {
-        Optional<Request> greedy =
-                bytes > limit ? FairShare.greediest(all.keySet(), Request::host, this::bytesOf) : Optional.empty();
+    private synchronized Optional<InboundCall> excess() {
+        Optional<InboundCall> greedy =
+                bytes > limit ? FairShare.greediest(all.keySet(), InboundCall::host, this::bytesOf) : Optional.empty();
         greedy.ifPresent(this::remove);
         return greedy;
     }
 
-    private long bytesOf(Request request) {
+    private long bytesOf(InboundCall request) {
         Answer answer = all.get(request);
         return answer == null ? 0 : answer.bytes();
     }
 
     /** The client has read what it had before it, or the call is over. */
-    synchronized void remove(Request request) {
+    synchronized void remove(InboundCall request) {
         Answer answer = all.remove(request);
         bytes -= answer == null ? 0 : answer.bytes();
     }
 
     /** Ends the calls whose clients have taken nothing for so many nanoseconds. */
     void refuseOverdue(long patience) {
-        List<Request> overdue;
+        List<InboundCall> overdue;
         synchronized (this) {
             long now = System.nanoTime();
             overdue = all.entrySet().stream()

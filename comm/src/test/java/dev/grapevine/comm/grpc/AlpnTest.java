@@ -40,7 +40,7 @@ class AlpnTest {
     void prepareStranger() throws GeneralSecurityException {
         stranger = SSLContext.getInstance("TLS");
         stranger.init(
-                new KeyManager[] {new OneKey(ca.issue("127.0.0.1"))},
+                new KeyManager[] {new SingleKeyManager(ca.issue("127.0.0.1"))},
                 new TrustManager[] {TlsTrust.manager(ca.trust().servers())},
                 null);
     }

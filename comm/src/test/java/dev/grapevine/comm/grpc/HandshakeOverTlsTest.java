@@ -90,7 +90,7 @@ class HandshakeOverTlsTest {
 
     @Test
     void presentsOurCertificateAlsoWhenTheServerAsksForThoseOfOtherAuthorities() throws Exception {
-        SslContext asksForOthers = GrpcSslContexts.configure(SslContextBuilder.forServer(new OneKey(own))
+        SslContext asksForOthers = GrpcSslContexts.configure(SslContextBuilder.forServer(new SingleKeyManager(own))
                         .trustManager(new AsksForOthers(new TestCa("other").certificate()))
                         .clientAuth(ClientAuth.REQUIRE))
                 .build();

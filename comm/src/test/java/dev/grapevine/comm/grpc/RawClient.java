@@ -29,7 +29,7 @@ final class RawClient {
     RawClient(TestCa trusted, @Nullable TlsCredentials own) throws SSLException {
         SslContextBuilder builder = SslContextBuilder.forClient().trustManager(trusted.certificate());
         if (own != null) {
-            builder.keyManager(new OneKey(own));
+            builder.keyManager(new SingleKeyManager(own));
         }
         tls = GrpcSslContexts.configure(builder, SslProvider.JDK).build();
     }

@@ -67,7 +67,7 @@ class SessionResumptionTest {
     @Test
     void anOrdinaryServerLetsAResumedSessionInThoughItTrustsItsAuthorityNoLonger() throws Exception {
         ClientTrust trust = new ClientTrust(true, ca.trust().clients());
-        SslContext ordinary = GrpcSslContexts.configure(SslContextBuilder.forServer(new OneKey(nodes))
+        SslContext ordinary = GrpcSslContexts.configure(SslContextBuilder.forServer(new SingleKeyManager(nodes))
                         .trustManager(trust)
                         .clientAuth(ClientAuth.REQUIRE))
                 .build();

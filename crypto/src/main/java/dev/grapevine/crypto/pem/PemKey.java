@@ -31,7 +31,7 @@ public final class PemKey {
     public static Optional<PemKey> of(Pem block) {
         ByteString der = block.content();
         return read(der.toByteArray())
-                .or(() -> RareKey.plain(der).flatMap(PemKey::read))
+                .or(() -> BouncyCastleKeys.plain(der).flatMap(PemKey::read))
                 .map(key -> new PemKey(der, key));
     }
 
@@ -54,7 +54,7 @@ public final class PemKey {
         if (key instanceof RSAKey own && publicKey instanceof RSAKey other) {
             return own.getModulus().equals(other.getModulus());
         }
-        return holds(publicKey) || RareKey.isPair(key, publicKey);
+        return holds(publicKey) || BouncyCastleKeys.isPair(key, publicKey);
     }
 
     /** A key for ECDSA usually has its public half beside it. */

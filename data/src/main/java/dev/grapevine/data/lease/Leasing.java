@@ -30,7 +30,7 @@ public final class Leasing {
     private final DataPorts ports;
     private final Voter voter;
     private final List<Lease> leases = new ArrayList<>();
-    private final Map<Long, Inquiry> inquiries = new HashMap<>();
+    private final Map<Long, HolderQuery> inquiries = new HashMap<>();
 
     /** The largest tokens that voters have named. */
     private final Map<Terms, Long> tokens = BoundedMap.ofLastUsed(REMEMBERED);
@@ -104,7 +104,7 @@ public final class Leasing {
         long claim = ports.scheduler().random().nextLong();
         DataLease question = Lease.question(terms, claim, 0);
         Set<PkiId> voters = voters(terms);
-        inquiries.put(claim, new Inquiry(terms, voters, new Alarm(ports.scheduler()), found -> {
+        inquiries.put(claim, new HolderQuery(terms, voters, new Alarm(ports.scheduler()), found -> {
             inquiries.remove(claim);
             done.accept(found);
         }));
@@ -136,7 +136,7 @@ public final class Leasing {
     /** Takes a message of another member of the scope that it names. */
     public void receive(DataLease message, PkiId from) {
         if (message.hasGranted()) {
-            Inquiry inquiry = inquiries.get(message.getClaim());
+            HolderQuery inquiry = inquiries.get(message.getClaim());
             if (inquiry != null) {
                 inquiry.receive(message, from);
                 return;

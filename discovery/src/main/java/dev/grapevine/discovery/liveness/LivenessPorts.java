@@ -42,9 +42,6 @@ public interface LivenessPorts {
      */
     SignedGossipMessage parse(ByteString statement) throws MalformedMessageException;
 
-    /** Takes an alive message that came with a message of another peer. */
-    void alive(SignedGossipMessage message, ReceivedMessage source);
-
     /** Checks a peer's signature off the loop; {@code genuine} runs only if it is good. */
     void verify(SignedGossipMessage statement, PkiId signer, ReceivedMessage source, Runnable genuine);
 
@@ -53,10 +50,4 @@ public interface LivenessPorts {
 
     /** Counts what a peer should not have said. */
     void reject(ReceivedMessage source, String reason, String detail);
-
-    /** A peer is dead. */
-    void failed(PkiId peer, String why);
-
-    /** A peer has taken its leave; alive messages up to that time say nothing any more. */
-    void departed(PkiId peer, Timestamp time);
 }

@@ -19,7 +19,13 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
  *
  * @param accused told of every genuine accusation that is news, ours among them
  */
-record RumourIntake(PkiId self, LivenessPorts ports, ProbeRing ring, Suspicions suspicions, Consumer<Rumour> accused) {
+record RumourIntake(
+        PkiId self,
+        LivenessPorts ports,
+        LivenessListener listener,
+        ProbeRing ring,
+        Suspicions suspicions,
+        Consumer<Rumour> accused) {
     /** Statements of one message that are looked at. */
     private static final int MAX_STATEMENTS = 1_000;
 
@@ -35,7 +41,7 @@ record RumourIntake(PkiId self, LivenessPorts ports, ProbeRing ring, Suspicions 
 
     private void take(SignedGossipMessage statement, ReceivedMessage source) {
         if (statement.type() == ContentCase.ALIVE_MSG) {
-            ports.alive(statement, source);
+            listener.alive(statement, source);
             return;
         }
         Extension said = statement.extension().orElse(Extension.getDefaultInstance());
@@ -83,7 +89,7 @@ record RumourIntake(PkiId self, LivenessPorts ports, ProbeRing ring, Suspicions 
         if (isCurrent(peer, time)) {
             ports.verify(statement, peer, source, () -> {
                 if (isCurrent(peer, time)) {
-                    ports.departed(peer, time);
+                    listener.departed(peer, time);
                     // The ring has let it go by now; its word still has to go round.
                     accused.accept(new Rumour(peer, peer, statement));
                 }

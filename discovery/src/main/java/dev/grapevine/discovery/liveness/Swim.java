@@ -26,11 +26,12 @@ public final class Swim {
     private final LivenessConfig config;
     private final PkiId self;
     private final LivenessPorts ports;
+    private final LivenessListener listener;
     private final ProbeRing ring;
     private final RumourMill rumours;
     private final Suspicions suspicions;
     private final Prober prober;
-    private final Helper helper;
+    private final IndirectProber helper;
     private final RumourIntake intake;
     private final Statements statements;
     /** Suspicions that one peer may begin: each costs the accused a refutation that goes to everybody. */
@@ -46,7 +47,14 @@ public final class Swim {
 
     private boolean running;
 
-    public Swim(LivenessConfig config, PkiId self, Scheduler scheduler, Meters meters, LivenessPorts ports) {
+    public Swim(
+            LivenessConfig config,
+            PkiId self,
+            Scheduler scheduler,
+            Meters meters,
+            LivenessPorts ports,
+            LivenessListener listener) {
+        this.listener = listener;
         this.config = config;
         this.self = self;
         this.ports = ports;
@@ -56,8 +64,8 @@ public final class Swim {
         this.messenger = new Messenger(ports, rumours, suspicions);
         Awareness awareness = new Awareness(config.awarenessMaximum());
         this.prober = new Prober(config, scheduler, meters, ring, awareness, messenger, this::doubt);
-        this.helper = new Helper(config, scheduler, messenger);
-        this.intake = new RumourIntake(self, ports, ring, suspicions, this::hear);
+        this.helper = new IndirectProber(config, scheduler, messenger);
+        this.intake = new RumourIntake(self, ports, listener, ring, suspicions, this::hear);
         this.statements = new Statements(self, ports);
         this.accusations = new RateLimit(scheduler, 0.5, 32, 10_000);
         this.falseAlarms = new FalseAlarms(scheduler, log::info);
@@ -138,7 +146,7 @@ public final class Swim {
         if (accusedByUs) {
             rumours.add(statements.accusation(peer, ports.lastHeard(peer).orElseThrow(), true));
         }
-        ports.failed(peer, "does not answer, nor has refuted");
+        listener.failed(peer, "does not answer, nor has refuted");
     }
 
     /** A genuine accusation or farewell has come. */

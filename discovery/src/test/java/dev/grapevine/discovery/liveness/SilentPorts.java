@@ -53,9 +53,6 @@ class SilentPorts implements LivenessPorts {
     }
 
     @Override
-    public void alive(SignedGossipMessage message, ReceivedMessage source) {}
-
-    @Override
     public void verify(SignedGossipMessage statement, PkiId signer, ReceivedMessage source, Runnable genuine) {}
 
     @Override
@@ -65,10 +62,4 @@ class SilentPorts implements LivenessPorts {
 
     @Override
     public void reject(ReceivedMessage source, String reason, String detail) {}
-
-    @Override
-    public void failed(PkiId peer, String why) {}
-
-    @Override
-    public void departed(PkiId peer, Timestamp last) {}
 }

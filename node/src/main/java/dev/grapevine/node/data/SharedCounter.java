@@ -1,6 +1,6 @@
 package dev.grapevine.node.data;
 
-import dev.grapevine.data.Counting;
+import dev.grapevine.data.CounterShares;
 import dev.grapevine.data.EntryStore;
 import dev.grapevine.data.Slot;
 import dev.grapevine.node.Subscription;
@@ -22,8 +22,8 @@ public final class SharedCounter {
 
     /** Adds an amount, which may be negative. */
     public Write add(long amount) {
-        return access.write(
-                held -> Counting.addition(held, collection, access.entries().session(), amount));
+        return access.write(held ->
+                CounterShares.addition(held, collection, access.entries().session(), amount));
     }
 
     /** Tells the sum whenever somebody has added something. */
@@ -42,6 +42,6 @@ public final class SharedCounter {
 
     /** The sum, as far as this peer knows. */
     public long get() {
-        return Counting.total(access.store(), collection, access.now());
+        return CounterShares.total(access.store(), collection, access.now());
     }
 }

@@ -28,14 +28,14 @@ public final class Doctor {
     private final NodeOptions own;
     private final NodeResources resources;
     private final Clock clock;
-    private final Caller caller;
+    private final HandshakeProbe caller;
 
     private Doctor(NodeConfiguration configuration, NodeOptions own, NodeResources resources, Clock clock) {
         this.configuration = configuration;
         this.own = own;
         this.resources = resources;
         this.clock = clock;
-        this.caller = new Caller(
+        this.caller = new HandshakeProbe(
                 own.identity(),
                 own.tls().map(NodeOptions.Tls::client),
                 Advertised.all(discovery()).stream().map(Advertised::address).toList(),
@@ -89,8 +89,8 @@ public final class Doctor {
                 .toList();
         List<Finding> findings = new ArrayList<>(clock(peers));
         findings.addAll(certificates());
-        peers.forEach(peer -> findings.add(new Neighbour(own, peer).judge()));
-        Myself myself = new Myself(own, self.join());
+        peers.forEach(peer -> findings.add(new BootstrapPeerCheck(own, peer).judge()));
+        OwnEndpointCheck myself = new OwnEndpointCheck(own, self.join());
         findings.addAll(myself.judge());
         if (myself.isUpToDate()) {
             for (int i = 0; i < addresses.size(); i++) {

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Probes others for those who have asked: over the link if there is one, else by the gRPC Ping. */
-final class Helper {
+final class IndirectProber {
     /** Requests in work at a time at most. */
     private static final int MAX_PENDING = 500;
 
@@ -18,7 +18,7 @@ final class Helper {
 
     private record Request(PkiId asker, long theirNumber, PkiId target) {}
 
-    Helper(LivenessConfig config, Scheduler scheduler, Messenger messenger) {
+    IndirectProber(LivenessConfig config, Scheduler scheduler, Messenger messenger) {
         this.config = config;
         this.scheduler = scheduler;
         this.messenger = messenger;

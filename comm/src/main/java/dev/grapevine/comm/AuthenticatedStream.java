@@ -8,4 +8,4 @@ import java.util.List;
  * @param probe whether the other side only wanted to know who we are
  * @param dialBack addresses at which it wants to be dialled, if it is a probe
  */
-record Proven(FrameStream stream, ConnectionInfo connection, boolean probe, List<String> dialBack) {}
+record AuthenticatedStream(FrameStream stream, ConnectionInfo connection, boolean probe, List<String> dialBack) {}

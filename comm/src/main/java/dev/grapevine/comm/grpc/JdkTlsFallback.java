@@ -7,7 +7,7 @@ import java.util.Map;
  * The sides with which the next TLS handshake is for Java's implementation, because the last one has failed with the bundled BoringSSL as it does
  * with a {@linkplain TlsKeyKind#RARE rare key}. Safe from any thread.
  */
-final class RareSides {
+final class JdkTlsFallback {
     private static final int CAPACITY = 1000;
 
     private final Map<String, Boolean> sides = BoundedMap.ofLastPut(CAPACITY);

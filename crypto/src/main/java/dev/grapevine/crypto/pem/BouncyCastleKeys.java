@@ -26,8 +26,8 @@ import org.bouncycastle.crypto.util.PrivateKeyFactory;
 import org.bouncycastle.crypto.util.PublicKeyFactory;
 
 /** Keys that Java alone does not read or match. Apart from {@link PemKey}, since loading Bouncy Castle takes longer than a short command. */
-final class RareKey {
-    private RareKey() {}
+final class BouncyCastleKeys {
+    private BouncyCastleKeys() {}
 
     /** The plain PKCS#8 form of what Java does not read. */
     static Optional<byte[]> plain(ByteString der) {

@@ -17,7 +17,7 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
  *
  * @param files who the peer is by its files
  */
-record Myself(NodeOptions files, Contact contact) {
+record OwnEndpointCheck(NodeOptions files, Contact contact) {
     private static final String LISTEN = "peer.listenAddress";
 
     /** Whether this peer runs, be it with other certificates than its files have now. */

@@ -8,22 +8,22 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class VisitorsTest {
+class InboundConnectionsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    private final Visitors visitors =
-            new Visitors(new AdmissionLimits(100, 1 << 20, 1 << 20, 1 << 10, LONG, LONG), (address, why) -> {});
+    private final InboundConnections visitors = new InboundConnections(
+            new AdmissionLimits(100, 1 << 20, 1 << 20, 1 << 10, LONG, LONG), (address, why) -> {});
 
     @Test
     void aFloodOfSilentConnectionsDoesNotPushOutOneThatShakesHands() {
         List<String> cut = new ArrayList<>();
-        Visitors few = new Visitors(
+        InboundConnections few = new InboundConnections(
                 new AdmissionLimits(2, 1 << 20, 1 << 20, 1 << 10, LONG, LONG), (address, why) -> cut.add(address));
-        Visitor newcomer = new Visitor("127.0.0.1:1", () -> {});
+        InboundConnection newcomer = new InboundConnection("127.0.0.1:1", () -> {});
         few.enter(newcomer);
 
         for (int port = 2; port <= 9; port++) {
-            few.enter(new Visitor("127.0.0.1:" + port, () -> {}));
+            few.enter(new InboundConnection("127.0.0.1:" + port, () -> {}));
             newcomer.hear();
         }
 
@@ -32,11 +32,11 @@ class VisitorsTest {
 
     @Test
     void endsCallsWhoseClientsReadNothingForTooLong() {
-        Visitor visitor = new Visitor("127.0.0.1:1", () -> {});
+        InboundConnection visitor = new InboundConnection("127.0.0.1:1", () -> {});
         List<String> ended = new ArrayList<>();
-        Request reading = new Request(visitors, visitor, false, () -> ended.add("reading"));
-        Request stalled = new Request(visitors, visitor, false, () -> ended.add("stalled"));
-        Request over = new Request(visitors, visitor, false, () -> ended.add("over"));
+        InboundCall reading = new InboundCall(visitors, visitor, false, () -> ended.add("reading"));
+        InboundCall stalled = new InboundCall(visitors, visitor, false, () -> ended.add("stalled"));
+        InboundCall over = new InboundCall(visitors, visitor, false, () -> ended.add("over"));
         List.of(reading, stalled, over).forEach(request -> request.unread(1));
         reading.read();
         over.end();
@@ -49,9 +49,9 @@ class VisitorsTest {
 
     @Test
     void aSearchForOverdueCallsDoesNotStopThoseThatBringTheirRequest() throws InterruptedException {
-        Visitor visitor = new Visitor("127.0.0.1:1", () -> {});
+        InboundConnection visitor = new InboundConnection("127.0.0.1:1", () -> {});
         visitors.enter(visitor);
-        Request request = new Request(visitors, visitor, false, () -> {});
+        InboundCall request = new InboundCall(visitors, visitor, false, () -> {});
         visitor.requests.put(1, request);
         Thread search = new Thread(() -> visitors.endOverdue(LONG.toNanos()));
 

@@ -14,19 +14,19 @@ import dev.grapevine.proto.extension.DataEntry;
  *
  * @param name of the entry among peers: the first eight bytes of the SHA-256 of its content
  */
-record Claim(DataEntry signed, DataContent content, PkiId writer, long name) {
+record UnverifiedEntry(DataEntry signed, DataContent content, PkiId writer, long name) {
     /** Begins with a byte with which no protobuf message can begin, so that no other signature of a peer passes for one of an entry. */
     private static final ByteString PREFIX = ByteString.copyFromUtf8("Grapevine entry");
 
-    static Verdict<Claim> of(DataEntry signed) {
+    static Verdict<UnverifiedEntry> of(DataEntry signed) {
         try {
             DataContent content = BoundedParser.parse(signed.getContent(), DataContent.getDefaultInstance());
-            if (!Overruled.isWellFormed(content.getOverruledList())) {
+            if (!VersionVector.isWellFormed(content.getOverruledList())) {
                 return Verdict.rejected("malformed-entry", "what it overrules is not pairs, or too much");
             }
             return content.getWriter().size() == Sha256.LENGTH
-                    ? Verdict.accepted(
-                            new Claim(signed, content, new PkiId(content.getWriter()), nameOf(signed.getContent())))
+                    ? Verdict.accepted(new UnverifiedEntry(
+                            signed, content, new PkiId(content.getWriter()), nameOf(signed.getContent())))
                     : Verdict.rejected("malformed-entry", "its writer is no PKI-ID");
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-entry", "not a DataContent: " + e.getMessage());
@@ -42,7 +42,7 @@ record Claim(DataEntry signed, DataContent content, PkiId writer, long name) {
     }
 
     /** Whether this is to stay where one writer said both under one key. */
-    boolean replaces(Claim other) {
+    boolean replaces(UnverifiedEntry other) {
         int order = Long.compareUnsigned(content.getVersion(), other.content.getVersion());
         order = order == 0 ? Long.compareUnsigned(content.getEnd(), other.content.getEnd()) : order;
         return order == 0 ? Long.compareUnsigned(name, other.name) > 0 : order > 0;

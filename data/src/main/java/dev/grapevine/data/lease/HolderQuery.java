@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Asks the voters of a lease who has it. No token is as small as that of the question, so each refuses, and says to whom it has given its word. */
-final class Inquiry {
+final class HolderQuery {
     private final Lease.Terms terms;
     private final Set<PkiId> asked;
     private final Alarm alarm;
@@ -19,7 +19,7 @@ final class Inquiry {
     private final Map<PkiId, DataLease> refusals = new HashMap<>();
 
     /** @param done told who has it, or that too few voters have answered */
-    Inquiry(Lease.Terms terms, Set<PkiId> asked, Alarm alarm, Consumer<Verdict<Optional<Holder>>> done) {
+    HolderQuery(Lease.Terms terms, Set<PkiId> asked, Alarm alarm, Consumer<Verdict<Optional<Holder>>> done) {
         this.terms = terms;
         this.asked = asked;
         this.alarm = alarm;

@@ -11,13 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Saves a scope some seconds after it has changed, and when the node stops; events excepted. */
-final class Memory {
+final class ScopeSaver {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /** Large scopes are saved less often, so that the disk is there for the ledger. */
     private static final long BYTES_PER_SECOND = 1 << 20;
 
-    private final Logger log = LoggerFactory.getLogger(Memory.class);
+    private final Logger log = LoggerFactory.getLogger(ScopeSaver.class);
     private final Scope scope;
     private final Scheduler scheduler;
     private final Workers workers;
@@ -28,7 +28,7 @@ final class Memory {
     private boolean busy;
     private boolean stopped;
 
-    Memory(Scope scope, DataPorts ports, EntryStore store) {
+    ScopeSaver(Scope scope, DataPorts ports, EntryStore store) {
         this.scope = scope;
         this.scheduler = ports.scheduler();
         this.workers = ports.workers();
@@ -70,7 +70,7 @@ final class Memory {
     private void save() {
         changed = false;
         busy = true;
-        List<DataEntries> entries = Packing.of(scope, store.lasting(), true).stream()
+        List<DataEntries> entries = MessagePacker.of(scope, store.lasting(), true).stream()
                 .map(DataEntries.Builder::build)
                 .toList();
         workers.submit(

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /** Judges what a bootstrap peer has shown and said. The first thing that is wrong explains what comes after it. */
-record Neighbour(NodeOptions own, Contact contact) {
+record BootstrapPeerCheck(NodeOptions own, Contact contact) {
     private static final String BOOTSTRAP = "peer.gossip.bootstrap";
 
     Finding judge() {
@@ -130,7 +130,7 @@ record Neighbour(NodeOptions own, Contact contact) {
                 : Optional.of(Finding.wrong(
                         "this peer and " + name() + " both say to be of " + msp.id()
                                 + ", but their certificates are of different authorities; here it is "
-                                + Myself.enrolment(own).getIssuerX500Principal(),
+                                + OwnEndpointCheck.enrolment(own).getIssuerX500Principal(),
                         "peer.mspConfigPath",
                         "Enrol this peer with the authority of its organisation, and have peer.mspConfigPath name the"
                                 + " folder with that certificate and that authority."));

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /** Puts entries and names into as few messages as their largest size allows. */
-final class Packing {
+final class MessagePacker {
     /** Half of what a message may have: certificates and the last entry come on top. */
     private static final int BYTES = 128 << 10;
 
     private static final int NAMES = 4_000;
 
-    private Packing() {}
+    private MessagePacker() {}
 
     /** @param identified with the certificates of their writers */
     static List<DataEntries.Builder> of(Scope scope, Iterable<Entry> entries, boolean identified) {

@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /** The heirs to the entries of peers that are gone: the next one of their organisation on the ring of PKI-IDs, as it is now. */
-final class Heirs {
+final class Successors {
     private final Scope scope;
     private final DataPorts ports;
     private final PkiId self;
     private final Map<MspId, TreeSet<PkiId>> living = new HashMap<>();
 
-    Heirs(Scope scope, DataPorts ports) {
+    Successors(Scope scope, DataPorts ports) {
         this.scope = scope;
         this.ports = ports;
         this.self = ports.self().pkiId();

@@ -9,8 +9,8 @@ import java.util.TreeMap;
  * The versions that a peer had seen under a key when it said something there: of each writer, by the first eight bytes of its PKI-ID, the
  * latest version. So everybody can tell who answered whom and who spoke at the same time (a version vector).
  */
-public record Overruled(Map<Long, Long> versions) {
-    static final Overruled NOTHING = new Overruled(Map.of());
+public record VersionVector(Map<Long, Long> versions) {
+    static final VersionVector NOTHING = new VersionVector(Map.of());
 
     /** More writers than these say nothing about one element of a set. */
     private static final int MOST = 1_000;
@@ -19,22 +19,22 @@ public record Overruled(Map<Long, Long> versions) {
         return numbers.size() % 2 == 0 && numbers.size() <= 2 * MOST;
     }
 
-    static Overruled of(List<Long> numbers) {
+    static VersionVector of(List<Long> numbers) {
         Map<Long, Long> versions = new TreeMap<>();
         for (int place = 0; place < numbers.size(); place += 2) {
             versions.put(numbers.get(place), numbers.get(place + 1));
         }
-        return new Overruled(versions);
+        return new VersionVector(versions);
     }
 
     /** All that was said under a key, and all that those have seen who said it. */
-    static Overruled by(Slot slot) {
+    static VersionVector by(Slot slot) {
         Map<Long, Long> versions = new TreeMap<>();
         for (Entry entry : slot.entries()) {
             versions.merge(entry.origin(), entry.version(), Math::max);
             entry.overruled().versions.forEach((writer, version) -> versions.merge(writer, version, Math::max));
         }
-        return new Overruled(versions);
+        return new VersionVector(versions);
     }
 
     boolean contains(Entry entry) {

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * Has things done one after another, in the order in which they were asked for. What strangers ask of the workers comes before all else,
  * since others wait for it with little patience; one at a time, it leaves room for the rest. On the loop only.
  */
-final class Turns {
+final class SerialQueue {
     private final Queue<Consumer<Runnable>> waiting = new ArrayDeque<>();
     private boolean taken;
     private boolean giving;

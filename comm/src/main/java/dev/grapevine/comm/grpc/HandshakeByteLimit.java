@@ -7,14 +7,14 @@ import io.grpc.ClientStreamTracer;
  * sees it; here the
  * bytes are counted as they come in, on Netty's threads.
  */
-final class Allowance extends ClientStreamTracer {
+final class HandshakeByteLimit extends ClientStreamTracer {
     private final long limit;
     private final Runnable exceeded;
     private volatile boolean lifted;
     private long spent;
 
     /** @param exceeded run once more than so many bytes have come */
-    Allowance(long limit, Runnable exceeded) {
+    HandshakeByteLimit(long limit, Runnable exceeded) {
         this.limit = limit;
         this.exceeded = exceeded;
     }

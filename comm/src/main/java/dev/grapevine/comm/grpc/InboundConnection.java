@@ -4,12 +4,12 @@ import dev.grapevine.comm.FairShare;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** A connection that somebody has made to us. Its counts belong to {@link Visitors}. */
-final class Visitor {
+/** A connection that somebody has made to us. Its counts belong to {@link InboundConnections}. */
+final class InboundConnection {
     private static final ThreadLocal<String> ARRIVING = new ThreadLocal<>();
 
     /** Its calls that are not over, by the number of their HTTP/2 stream. Safe from any thread. */
-    final ConcurrentMap<Integer, Request> requests = new ConcurrentHashMap<>();
+    final ConcurrentMap<Integer, InboundCall> requests = new ConcurrentHashMap<>();
 
     /** More than the nanoseconds of any silence, and little enough for thousands to add up. */
     private static final long CONNECTION = 1L << 42;
@@ -28,7 +28,7 @@ final class Visitor {
      * @param address the other side's, with its port
      * @param cut ends the connection at once
      */
-    Visitor(String address, Runnable cut) {
+    InboundConnection(String address, Runnable cut) {
         this.address = address.substring(address.indexOf('/') + 1);
         this.host = FairShare.hostOf(this.address);
         this.cut = cut;

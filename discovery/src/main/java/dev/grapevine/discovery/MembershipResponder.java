@@ -23,13 +23,13 @@ import org.hyperledger.fabric.protos.gossip.MembershipResponse;
  *
  * @param probes whether we judge peers by probes that share our extensions
  */
-record RequestAnswerer(
+record MembershipResponder(
         boolean probes,
         NodePorts ports,
         RateLimit requests,
         OwnAlive own,
         MembershipTable table,
-        AliveAdmission admission,
+        AliveIntake intake,
         AliveVerifier verifier,
         AliveSpread spread,
         MembershipDigests digests,
@@ -80,7 +80,7 @@ record RequestAnswerer(
     /** Old self-information is not worth a signature check: the handshake has proven who asks, and nothing is learned. */
     private void answerIfGenuine(Alive requester, ReceivedMessage received) {
         boolean isStranger = table.find(requester.pkiId()).isEmpty();
-        if (!admission.isWorthChecking(requester)) {
+        if (!intake.isNews(requester)) {
             answer(requester, received, isStranger);
             return;
         }
@@ -96,7 +96,7 @@ record RequestAnswerer(
     /** A newcomer makes itself known to one peer; so that all know it at once, that one tells the others. */
     private void admit(Alive requester) {
         boolean wasAlive = table.isAlive(requester.pkiId());
-        if (admission.admit(requester) && !wasAlive) {
+        if (intake.admit(requester) && !wasAlive) {
             spread.newcomer(requester);
         }
     }

@@ -12,13 +12,13 @@ import java.time.Duration;
  * and its own dial is given up when it finds the inbound one registered. And of two links that we dialled ourselves the
  * older one stays, as in Fabric.
  */
-final class Survivor {
+final class LinkTieBreak {
     private final PkiId self;
     private final boolean extensions;
     private final long window;
 
     /** @param window how far apart two dials may be to count as simultaneous */
-    Survivor(PkiId self, boolean extensions, Duration window) {
+    LinkTieBreak(PkiId self, boolean extensions, Duration window) {
         this.self = self;
         this.extensions = extensions;
         this.window = window.toNanos();

@@ -13,21 +13,21 @@ import java.util.function.ToLongFunction;
  * The connections of a server, and what they take of it without having been let in. Nobody is turned away; when something is full, whoever
  * takes most of it is cut off, as {@link FairShare} says. Safe from any thread.
  */
-final class Visitors {
+final class InboundConnections {
     /** How many times longer than for a request we wait for a client to read the next message: it may be at work on the last one. */
     private static final int MESSAGE = 10;
 
     private final AdmissionLimits limits;
     private final BiConsumer<String, Rejection> refused;
     private final UnreadAnswers unread;
-    private final RareSides rareClients = new RareSides();
-    private final Set<Visitor> all = new LinkedHashSet<>();
+    private final JdkTlsFallback rareClients = new JdkTlsFallback();
+    private final Set<InboundConnection> all = new LinkedHashSet<>();
     private long held;
 
-    private record Excess(Visitor visitor, Rejection why) {}
+    private record Excess(InboundConnection visitor, Rejection why) {}
 
     /** @param refused told whom we have cut off, by address, and why */
-    Visitors(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
+    InboundConnections(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
         this.limits = limits;
         this.refused = refused;
         this.unread = new UnreadAnswers(limits.unread());
@@ -37,11 +37,11 @@ final class Visitors {
         return unread;
     }
 
-    RareSides rareClients() {
+    JdkTlsFallback rareClients() {
         return rareClients;
     }
 
-    void enter(Visitor visitor) {
+    void enter(InboundConnection visitor) {
         synchronized (this) {
             all.add(visitor);
         }
@@ -49,14 +49,14 @@ final class Visitors {
     }
 
     /** A connection is over; false if that was known. */
-    synchronized boolean leave(Visitor visitor) {
+    synchronized boolean leave(InboundConnection visitor) {
         boolean known = all.remove(visitor);
         held -= known ? visitor.held : 0;
         return known;
     }
 
     /** Cuts a connection off for what it does. What it has sent before may still come after that. */
-    void refuse(Visitor visitor, Rejection why) {
+    void refuse(InboundConnection visitor, Rejection why) {
         if (leave(visitor)) {
             visitor.cut();
             refused.accept(visitor.address(), why);
@@ -64,7 +64,7 @@ final class Visitors {
     }
 
     /** Ends one call for what its client does. */
-    void refuse(Visitor visitor, Request request, Rejection why) {
+    void refuse(InboundConnection visitor, InboundCall request, Rejection why) {
         request.reset();
         refused.accept(visitor.address(), why);
     }
@@ -72,7 +72,7 @@ final class Visitors {
     /** Cuts off whoever has let a call wait for so many nanoseconds, and ends what nobody reads. */
     void endOverdue(long patience) {
         unread.refuseOverdue(patience * MESSAGE);
-        List<Visitor> present;
+        List<InboundConnection> present;
         synchronized (this) {
             present = List.copyOf(all);
         }
@@ -85,7 +85,7 @@ final class Visitors {
     }
 
     /** Notes that a connection holds so many bytes more, and has so many calls more that are served. */
-    void note(Visitor visitor, long bytes, int served) {
+    void note(InboundConnection visitor, long bytes, int served) {
         synchronized (this) {
             visitor.served += served;
             visitor.held += bytes;
@@ -105,7 +105,7 @@ final class Visitors {
     private synchronized Optional<Excess> excess() {
         if (held > limits.bytes()) {
             return greediest(
-                    Visitor::held,
+                    InboundConnection::held,
                     new Rejection(
                             "too-much-unfinished",
                             "it held most of " + limits.bytes() + " bytes of requests that are not complete"));
@@ -113,14 +113,14 @@ final class Visitors {
         return all.size() > limits.connections()
                         && all.stream().filter(visitor -> visitor.served == 0).count() > limits.connections()
                 ? greediest(
-                        Visitor::idleness,
+                        InboundConnection::idleness,
                         new Rejection(
                                 "too-many-connections",
                                 "it was silent for longest, of " + limits.connections() + " idle connections"))
                 : Optional.empty();
     }
 
-    private Optional<Excess> greediest(ToLongFunction<Visitor> share, Rejection why) {
-        return FairShare.greediest(all, Visitor::host, share).map(visitor -> new Excess(visitor, why));
+    private Optional<Excess> greediest(ToLongFunction<InboundConnection> share, Rejection why) {
+        return FairShare.greediest(all, InboundConnection::host, share).map(visitor -> new Excess(visitor, why));
     }
 }

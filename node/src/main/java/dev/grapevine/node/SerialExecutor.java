@@ -11,18 +11,18 @@ import org.slf4j.LoggerFactory;
  * Runs a listener's events one after the other on the executor it came with, whatever that executor does. A listener that falls
  * behind by more than {@link #MAX_WAITING} events loses the newest, and the log says so.
  */
-final class InOrder implements Executor {
+final class SerialExecutor implements Executor {
     /** Events that wait for a slow listener at most. */
     static final int MAX_WAITING = 10_000;
 
-    private static final Logger log = LoggerFactory.getLogger(InOrder.class);
+    private static final Logger log = LoggerFactory.getLogger(SerialExecutor.class);
 
     private final Executor executor;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     private boolean running;
     private boolean closed;
 
-    InOrder(Executor executor) {
+    SerialExecutor(Executor executor) {
         this.executor = executor;
     }
 

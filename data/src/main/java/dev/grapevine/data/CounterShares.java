@@ -10,8 +10,8 @@ import java.util.Optional;
  * A number to which all may add at once: the sum of the shares of all writers. A peer has a key of its own for each run, so that it need not
  * know its share of the last one.
  */
-public final class Counting {
-    private Counting() {}
+public final class CounterShares {
+    private CounterShares() {}
 
     /** The sum of all shares. */
     public static long total(EntryStore store, String collection, Instant now) {

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Presents one certificate always: Java's own key managers present none when the server's list of CAs does not name its
  * issuer, and Fabric peers refuse gossip without one.
  */
-final class OneKey extends X509ExtendedKeyManager {
+final class SingleKeyManager extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";
 
     private final TlsCredentials own;
 
-    OneKey(TlsCredentials own) {
+    SingleKeyManager(TlsCredentials own) {
         this.own = own;
     }
 

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TurnsTest {
-    private final Turns turns = new Turns();
+class SerialQueueTest {
+    private final SerialQueue turns = new SerialQueue();
     private final List<Runnable> ends = new ArrayList<>();
 
     @Test

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A call, from its first frame to its last: what it has brought, and whether it is being served. Its connection is charged for what it brings
  * until then. Safe from any thread.
  */
-final class Request {
+final class InboundCall {
     /** The cost of a call that has brought nothing but headers, which may have 8 KiB. */
     static final int COST = 8 << 10;
 
@@ -20,13 +20,13 @@ final class Request {
     static final AsciiString STREAM = AsciiString.of("grapevine-stream");
 
     /** The visitor that has made the connection of a call. */
-    static final Attributes.Key<Visitor> OF_TRANSPORT = Attributes.Key.create("grapevine-visitor");
+    static final Attributes.Key<InboundConnection> OF_TRANSPORT = Attributes.Key.create("grapevine-visitor");
 
     private static final Metadata.Key<String> STREAM_KEY =
             Metadata.Key.of(STREAM.toString(), Metadata.ASCII_STRING_MARSHALLER);
 
-    private final Visitors visitors;
-    private final Visitor visitor;
+    private final InboundConnections visitors;
+    private final InboundConnection visitor;
     private final boolean introduction;
     private final Runnable reset;
     private long held = COST;
@@ -41,7 +41,7 @@ final class Request {
      * @param introduction whether nothing is due of it but who the peer is
      * @param reset ends the call at once, and tells both sides
      */
-    Request(Visitors visitors, Visitor visitor, boolean introduction, Runnable reset) {
+    InboundCall(InboundConnections visitors, InboundConnection visitor, boolean introduction, Runnable reset) {
         this.visitors = visitors;
         this.visitor = visitor;
         this.introduction = introduction;
@@ -50,8 +50,8 @@ final class Request {
     }
 
     /** That of a call; null if the call is over already, or its server has no admission. */
-    static @Nullable Request of(ServerCall<?, ?> call, Metadata headers) {
-        Visitor visitor = call.getAttributes().get(OF_TRANSPORT);
+    static @Nullable InboundCall of(ServerCall<?, ?> call, Metadata headers) {
+        InboundConnection visitor = call.getAttributes().get(OF_TRANSPORT);
         String stream = headers.get(STREAM_KEY);
         return visitor == null || stream == null ? null : visitor.requests.get(Integer.parseInt(stream));
     }

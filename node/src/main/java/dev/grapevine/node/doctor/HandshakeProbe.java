@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Calls peers as one of them does that only wants to know who is there, and takes note of what happens. It goes on where a peer would
  * hang up, with a server that it has no reason to believe: what it tells there, everybody may know.
  */
-final class Caller {
+final class HandshakeProbe {
     private static final Duration CONNECT = Duration.ofSeconds(3);
     /** Longer than a peer takes to try two addresses. */
     private static final Duration ANSWER = Duration.ofSeconds(20);
@@ -56,7 +56,7 @@ final class Caller {
      * @param tls what we show; empty without TLS
      * @param advertised addresses at which others are asked to dial us
      */
-    Caller(
+    HandshakeProbe(
             SigningIdentity identity,
             Optional<TlsCredentials> tls,
             List<String> advertised,

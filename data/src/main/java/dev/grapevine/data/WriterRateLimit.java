@@ -6,7 +6,7 @@ import dev.grapevine.proto.time.Scheduler;
 import java.util.Map;
 
 /** How many entries of each writer may travel now: so many a second, and after a pause those of ten seconds at once. */
-final class Pace {
+final class WriterRateLimit {
     private static final int WRITERS = 10_000;
     private static final double SECOND = 1e9;
     private static final int BURST_SECONDS = 10;
@@ -17,7 +17,7 @@ final class Pace {
 
     private record Left(double entries, long at) {}
 
-    Pace(Scheduler scheduler, int perSecond) {
+    WriterRateLimit(Scheduler scheduler, int perSecond) {
         this.scheduler = scheduler;
         this.perSecond = perSecond;
     }
