@@ -24,6 +24,12 @@
     <!-- for the test -->
     <dependency>
       <groupId>dev.grapevine</groupId>
+      <artifactId>grapevine-orderer</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.grapevine</groupId>
       <artifactId>grapevine-peer-node</artifactId>
       <version>0.1.0-SNAPSHOT</version>
       <type>test-jar</type>

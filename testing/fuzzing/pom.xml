@@ -19,6 +19,8 @@
   <dependencies>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-cli</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-peer-node</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-services</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId><type>test-jar</type></dependency>
   </dependencies>
 
   <profiles>

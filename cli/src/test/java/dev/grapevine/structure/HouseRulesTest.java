@@ -37,7 +37,8 @@ class HouseRulesTest {
             "ledger",
             "chaincode",
             "node",
-            "cluster");
+            "cluster",
+            "services");
 
     /** Which modules each module may use; the order is that of the architecture page. */
     private static final Map<String, List<String>> MAY_USE = Map.ofEntries(
@@ -55,6 +56,20 @@ class HouseRulesTest {
             entry("chaincode", List.of("proto", "crypto", "ledger")),
             entry("node", List.of("proto", "crypto", "data", "comm", "discovery", "gossip")),
             entry("cluster", List.of("proto", "crypto", "data", "comm", "discovery", "gossip", "node")),
+            entry(
+                    "services",
+                    List.of(
+                            "proto",
+                            "crypto",
+                            "comm",
+                            "discovery",
+                            "channel",
+                            "state",
+                            "ledger",
+                            "chaincode",
+                            "node",
+                            "cluster")),
+            entry("orderer", List.of("proto", "crypto", "comm", "node", "services")),
             entry("peer", BELOW_PEER),
             entry(
                     "simulation",

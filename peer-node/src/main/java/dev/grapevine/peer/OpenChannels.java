@@ -1,11 +1,11 @@
 package dev.grapevine.peer;
 
 import dev.grapevine.ledger.access.ChannelLedger;
-import dev.grapevine.peer.deliver.DeliverChain;
-import dev.grapevine.peer.endorsement.EndorsedChannel;
-import dev.grapevine.peer.gateway.GatewayChannel;
-import dev.grapevine.peer.services.ServedChannel;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.deliver.DeliverChain;
+import dev.grapevine.services.gateway.GatewayChannel;
+import dev.grapevine.services.plan.EndorsedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.File;
@@ -93,7 +93,7 @@ final class OpenChannels {
         return found;
     }
 
-    /** As {@link dev.grapevine.peer.services.ServedChannels#find} has it. */
+    /** As {@link dev.grapevine.services.ServedChannels#find} has it. */
     Optional<ServedChannel> channel(String name) {
         return served(name).map(found -> found);
     }

@@ -3,15 +3,16 @@ package dev.grapevine.peer;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
-import dev.grapevine.peer.endorsement.EndorsementPlans;
-import dev.grapevine.peer.gateway.Connections;
-import dev.grapevine.peer.gateway.GatewayPorts;
-import dev.grapevine.peer.gateway.GatewayService;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
-import dev.grapevine.peer.services.AccessControl;
-import dev.grapevine.peer.services.ApplicationChaincodes;
-import dev.grapevine.peer.services.EndorserService;
+import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.endorser.ApplicationChaincodes;
+import dev.grapevine.services.endorser.EndorserService;
+import dev.grapevine.services.gateway.Connections;
+import dev.grapevine.services.gateway.GatewayPorts;
+import dev.grapevine.services.gateway.GatewayService;
+import dev.grapevine.services.gateway.GatewayTimeouts;
+import dev.grapevine.services.plan.EndorsementPlans;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,9 @@ final class PeerGateway {
                         options.settings().discovery().endpoint(),
                         resources.services(),
                         Clock.systemUTC()),
-                options.services().gateway(),
+                new GatewayTimeouts(
+                        options.services().gateway().endorsementTimeout(),
+                        options.services().gateway().broadcastTimeout()),
                 options.settings().deliver().addressOverrides());
     }
 }

@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.node.TestOrganisation;
-import dev.grapevine.peer.services.TestProposal;
+import dev.grapevine.services.TestProposal;
 import dev.grapevine.state.deliver.SeekRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.Status.Code;

@@ -12,7 +12,7 @@ import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinedChaincode;
-import dev.grapevine.peer.orderer.development.DevelopmentOrderer;
+import dev.grapevine.orderer.DevelopmentOrderer;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;

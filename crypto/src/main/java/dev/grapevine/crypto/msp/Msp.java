@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
@@ -141,6 +142,12 @@ public final class Msp {
     /** The intermediate certificates of the TLS authorities as canonical PEM, one certificate each. */
     public List<ByteString> tlsIntermediatePems() {
         return tls.intermediates().stream().map(Certificate::pem).toList();
+    }
+
+    /** PEM certificates of all authorities that may certify the organisation's TLS servers: roots, then intermediates. */
+    public List<ByteString> tlsAuthorityPems() {
+        return Stream.concat(tlsRootPems().stream(), tlsIntermediatePems().stream())
+                .toList();
     }
 
     /** The hash its members sign over; none if the configuration names one that nobody knows. */

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection;
-import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.discovery.AnchorPeer;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.proto.MspId;
@@ -15,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The settings that a peer takes from a channel configuration. */
-public final class ConfiguredSettings {
+final class ConfiguredSettings {
     private ConfiguredSettings() {}
 
     static ChannelSettings of(ChannelConfig config, long block) {
@@ -29,14 +28,14 @@ public final class ConfiguredSettings {
                     organisation.anchorPeers().stream()
                             .map(anchor -> new AnchorPeer(mspId, anchor.host(), anchor.port()))
                             .toList());
-            roots.addAll(tlsAuthorities(organisation.msp()));
+            roots.addAll(organisation.msp().tlsAuthorityPems());
         }
         return new ChannelSettings(
                 config.channel(),
                 config.sequence(),
                 block,
                 organisations,
-                orderers(config),
+                OrdererEndpoint.of(config),
                 liars(config),
                 config.orderer().filter(OrdererSection::maintenance).isPresent(),
                 roots);
@@ -48,32 +47,5 @@ public final class ConfiguredSettings {
                 .filter(orderer -> orderer.consensusType().equals("BFT"))
                 .map(orderer -> Math.max(1, (orderer.consenters().size() - 1) / 3))
                 .orElse(0);
-    }
-
-    /**
-     * Where to pull blocks from: the endpoints of the orderer organisations, each trusted by its own TLS authorities; only if
-     * none of them names any, the channel's global addresses, trusted by those of all of them.
-     */
-    public static List<OrdererEndpoint> orderers(ChannelConfig config) {
-        List<OrdererSection.Organisation> organisations = new ArrayList<>();
-        config.orderer().map(OrdererSection::organisations).ifPresent(all -> organisations.addAll(all.values()));
-        List<OrdererEndpoint> endpoints = new ArrayList<>();
-        List<ByteString> everybody = new ArrayList<>();
-        for (OrdererSection.Organisation organisation : organisations) {
-            List<ByteString> roots = tlsAuthorities(organisation.msp());
-            everybody.addAll(roots);
-            organisation.endpoints().forEach(address -> endpoints.add(new OrdererEndpoint(address, roots)));
-        }
-        if (endpoints.isEmpty()) {
-            config.ordererAddresses().forEach(address -> endpoints.add(new OrdererEndpoint(address, everybody)));
-        }
-        return endpoints;
-    }
-
-    /** PEM certificates of those who may certify TLS servers of an organisation. */
-    public static List<ByteString> tlsAuthorities(Msp msp) {
-        List<ByteString> authorities = new ArrayList<>(msp.tlsRootPems());
-        authorities.addAll(msp.tlsIntermediatePems());
-        return authorities;
     }
 }

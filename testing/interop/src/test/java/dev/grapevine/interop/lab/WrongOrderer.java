@@ -2,8 +2,8 @@ package dev.grapevine.interop.lab;
 
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.NodeResources;
-import dev.grapevine.peer.orderer.development.DevelopmentOrderer;
-import dev.grapevine.peer.orderer.development.OrdererServer;
+import dev.grapevine.orderer.DevelopmentOrderer;
+import dev.grapevine.orderer.OrdererServer;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.io.UncheckedIOException;

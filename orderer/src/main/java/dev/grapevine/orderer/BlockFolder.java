@@ -1,0 +1,95 @@
+package dev.grapevine.orderer;
+
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.node.storage.DurableFile;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+
+/**
+ * One chain's blocks, each in a file of its own: {@code 0.block}, {@code 1.block} and so on, as {@code grapevine ledger replay} reads
+ * them. One thread appends; any may read.
+ */
+final class BlockFolder {
+    private static final Pattern NAME = Pattern.compile("\\d+\\.block");
+
+    private final Path folder;
+    private volatile long height;
+
+    private BlockFolder(Path folder) throws IOException {
+        PrivateFiles.createFolder(folder);
+        this.folder = folder;
+        try (Stream<Path> files = Files.list(folder)) {
+            this.height = files.filter(
+                            file -> NAME.matcher(file.getFileName().toString()).matches())
+                    .count();
+        }
+        for (long number = 0; number < height; number++) {
+            if (!Files.exists(file(number))) {
+                throw new IOException(file(number) + " is missing, and later blocks are there. Restore it; or remove "
+                        + folder + ", begin the channel anew, and have its peers join it anew");
+            }
+        }
+    }
+
+    /**
+     * Opens or creates a folder, of which the caller sees to it that no other process writes there.
+     *
+     * @throws IOException if blocks are missing, or those that the first version has written there cannot be converted
+     */
+    static BlockFolder open(Path folder) throws IOException {
+        BlockFolder opened = new BlockFolder(folder);
+        EarlierBlocks.convert(folder.resolve("blocks"), opened);
+        return opened;
+    }
+
+    /**
+     * The same for a chain that is still to begin.
+     *
+     * @throws IOException if there is one
+     */
+    static BlockFolder begin(Path folder) throws IOException {
+        BlockFolder opened = open(folder);
+        if (opened.height > 0) {
+            throw new IOException(folder + " holds a chain already");
+        }
+        return opened;
+    }
+
+    private Path file(long number) {
+        return folder.resolve(number + ".block");
+    }
+
+    long height() {
+        return height;
+    }
+
+    /**
+     * A stored block.
+     *
+     * @throws IOException if it cannot be read, or is damaged
+     */
+    Block read(long number) throws IOException {
+        Block block = Block.parseFrom(Files.readAllBytes(file(number)));
+        if (!BlockHash.ofData(block).equals(block.getHeader().getDataHash())) {
+            throw new IOException(file(number) + " is damaged: its transactions do not have the hash in its header");
+        }
+        return block;
+    }
+
+    /** Appends a block; it is on the disk when this returns. */
+    void append(Block block) throws IOException {
+        long number = height;
+        new DurableFile(file(number)).replace(block.toByteArray());
+        height = number + 1;
+    }
+
+    @Override
+    public String toString() {
+        return folder.toString();
+    }
+}

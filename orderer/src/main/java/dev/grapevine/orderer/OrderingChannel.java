@@ -1,0 +1,120 @@
+package dev.grapevine.orderer;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Scheduler;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Status;
+import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Orders one channel: first come, first served, in blocks cut by number, size and time. On the orderer's thread. */
+final class OrderingChannel {
+    private static final Logger log = LoggerFactory.getLogger(OrderingChannel.class);
+
+    private final OrderedChain chain;
+    private final SigningIdentity self;
+    private final BatchCutter cutter = new BatchCutter();
+    private final Scheduler thread;
+    private final Alarm timeout;
+    private @Nullable String broken;
+
+    OrderingChannel(OrderedChain chain, SigningIdentity self, Scheduler thread) {
+        this.chain = chain;
+        this.self = self;
+        this.thread = thread;
+        this.timeout = new Alarm(thread);
+    }
+
+    OrderedChain chain() {
+        return chain;
+    }
+
+    /** Answers when the block of the envelope is on the disk, or at once if there will be none. */
+    void order(Submission submission, Consumer<BroadcastResponse> answer) {
+        Optional<BroadcastResponse> refusal =
+                broken == null ? submission.refusal(chain.rules(), thread.wallTime()) : Optional.of(brokenAnswer());
+        Pending pending = new Pending(submission.entry(), submission.size(), answer);
+        if (refusal.isPresent()) {
+            answer.accept(refusal.get());
+        } else if (submission.isUpdate()) {
+            configure(submission.envelope(), pending);
+        } else {
+            cutter.add(pending, chain.rules().batch()).forEach(this::write);
+            armTimeout();
+        }
+    }
+
+    /** A configuration update gets a block of its own after everything that came before it. */
+    private void configure(Envelope envelope, Pending update) {
+        if (!cutter.isEmpty()) {
+            write(cutter.cut());
+        }
+        armTimeout();
+        Verdict<BroadcastRules.Successor> successor = chain.rules().update(envelope);
+        if (!successor.isAccepted()) {
+            update.done().accept(Responses.of(Status.BAD_REQUEST, successor.rejection()));
+            return;
+        }
+        writing(List.of(update), () -> {
+            chain.configure(self, successor.value());
+            log.info(
+                    "block {} configures channel {} anew",
+                    chain.height() - 1,
+                    chain.rules().channel());
+        });
+    }
+
+    private void armTimeout() {
+        if (cutter.isEmpty()) {
+            timeout.cancel();
+        } else if (!timeout.isSet()) {
+            timeout.set(chain.rules().batch().timeout(), () -> write(cutter.cut()));
+        }
+    }
+
+    private void write(List<Pending> batch) {
+        List<ByteString> entries = batch.stream().map(Pending::entry).toList();
+        writing(batch, () -> chain.append(self, entries));
+    }
+
+    private interface Write {
+        void run() throws IOException;
+    }
+
+    private void writing(List<Pending> batch, Write write) {
+        BroadcastResponse answer = Responses.SUCCESS;
+        try {
+            write.run();
+        } catch (IOException e) {
+            // Whether the block is on the disk is unknown now; only opening the file anew can tell.
+            broken = "channel " + chain.rules().channel() + " cannot be written: " + e.getMessage()
+                    + ". See to the disk and restart the orderer";
+            log.error(broken, e);
+            answer = brokenAnswer();
+        }
+        for (Pending transaction : batch) {
+            transaction.done().accept(answer);
+        }
+    }
+
+    private BroadcastResponse brokenAnswer() {
+        return Responses.of(Status.SERVICE_UNAVAILABLE, new Rejection("broken", String.valueOf(broken)));
+    }
+
+    /** Answers what still waits for a block, which will not come any more. */
+    void close() {
+        broken = "the orderer has stopped";
+        timeout.cancel();
+        cutter.cut().forEach(waiting -> waiting.done().accept(brokenAnswer()));
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Finds the peers to ask for endorsements: from the definitions of chaincodes, their policies and the peers that are there follow the
- * combinations of peers whose signatures suffice. {@link dev.grapevine.peer.endorsement.EndorsementPlans} is the entry.
- */
-@NullMarked
-package dev.grapevine.peer.endorsement;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,170 @@
+package dev.grapevine.services.admin;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cluster.admin.AdminGate;
+import dev.grapevine.cluster.admin.MemberAdmin;
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.AdminRequest;
+import dev.grapevine.proto.admin.AdminResponse;
+import dev.grapevine.proto.admin.CatchUp;
+import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.RebuildLedger;
+import dev.grapevine.proto.admin.SignedAdminRequest;
+import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.Leadership;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.discovery.DiscoveryService;
+import dev.grapevine.state.CatchUpProgress;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code grapevine.admin.Admin}: what may be asked for and Fabric has no call for: administrators act, readers look. */
+public final class AdminService extends MemberAdmin {
+    private static final Logger log = LoggerFactory.getLogger(AdminService.class);
+
+    private final ServedChannels channels;
+    private final AccessControl access;
+    private final DiscoveryService.Peers peers;
+
+    /**
+     * Serves administrators and readers.
+     *
+     * @param uses what it does that needs no channel
+     * @param clientCertificateHash the hash of the TLS certificate of the call at hand; empty if the client presented none
+     */
+    public AdminService(
+            ServedChannels channels,
+            AccessControl access,
+            DiscoveryService.Peers peers,
+            Uses uses,
+            AdminGate.Binding binding,
+            Clock clock,
+            Supplier<ByteString> clientCertificateHash) {
+        super(
+                new AdminGate(caller -> access.checkLocal(AccessControl.LocalRole.ADMIN, caller), binding, clock),
+                uses,
+                clientCertificateHash);
+        this.channels = channels;
+        this.access = access;
+        this.peers = peers;
+    }
+
+    @Override
+    public void leaveChannel(SignedAdminRequest signed, StreamObserver<AdminResponse> client) {
+        admit(signed, AdminRequest::hasLeaveChannel, "to leave a channel", client)
+                .ifPresent(request -> leave(request.getLeaveChannel().getChannel(), client));
+    }
+
+    @Override
+    public void rebuildLedger(SignedAdminRequest signed, StreamObserver<AdminResponse> client) {
+        admit(signed, AdminRequest::hasRebuildLedger, "to rebuild a ledger", client)
+                .ifPresent(request -> rebuild(request.getRebuildLedger(), client));
+    }
+
+    private void rebuild(RebuildLedger wanted, StreamObserver<AdminResponse> client) {
+        Optional<ServedChannel> channel = channels.find(wanted.getChannel());
+        if (channel.isEmpty()) {
+            refuse(client, Status.NOT_FOUND, notHere(wanted.getChannel()));
+            return;
+        }
+        try {
+            channel.get().rebuild(wanted.getFrom());
+            client.onNext(AdminResponse.getDefaultInstance());
+            client.onCompleted();
+        } catch (IllegalStateException impossible) {
+            refuse(client, Status.FAILED_PRECONDITION, String.valueOf(impossible.getMessage()));
+        }
+    }
+
+    private void leave(String name, StreamObserver<AdminResponse> client) {
+        // Not only those that are served: one that cannot be opened can be left.
+        Verdict<ChannelId> left = ChannelId.isLegal(name)
+                ? channels.leave(new ChannelId(name))
+                : Verdict.rejected(ServedChannels.NOT_JOINED, name);
+        if (left.isAccepted()) {
+            client.onNext(AdminResponse.getDefaultInstance());
+            client.onCompleted();
+        } else if (left.rejection().reason().equals(ServedChannels.NOT_JOINED)) {
+            refuse(client, Status.NOT_FOUND, notHere(name));
+        } else {
+            refuse(client, Status.FAILED_PRECONDITION, left.rejection().toString());
+        }
+    }
+
+    @Override
+    public void channelStatus(SignedAdminRequest signed, StreamObserver<ChannelStatusResponse> client) {
+        Verdict<AdminRequest> admitted = gate().admit(signed, clientCertificateHash(), this::mayAskForStatus);
+        if (!admitted.isAccepted()) {
+            log.debug("refused a request for a channel's status: {}", admitted.rejection());
+            refuse(client, Status.PERMISSION_DENIED, admitted.rejection().toString());
+            return;
+        }
+        if (!admitted.value().hasChannelStatus()) {
+            refuse(client, Status.INVALID_ARGUMENT, "the request is not one for a channel's status");
+            return;
+        }
+        String name = admitted.value().getChannelStatus().getChannel();
+        channels.find(name)
+                .flatMap(channel -> channels.leadership(channel.id())
+                        .map(leadership -> status(channel, leadership, channels.catchUp(channel.id()))
+                                .setSeesCaller(
+                                        sees(channel.id(), admitted.value().getCreator()))
+                                .build()))
+                .ifPresentOrElse(
+                        status -> {
+                            client.onNext(status);
+                            client.onCompleted();
+                        },
+                        () -> refuse(client, Status.NOT_FOUND, notHere(name)));
+    }
+
+    /** Which channels we are in is told to our own members only. */
+    private Optional<Rejection> mayAskForStatus(AdminRequest request, SignedData caller) {
+        return channels.find(request.getChannelStatus().getChannel())
+                .map(channel -> channel.authorise(caller))
+                .orElseGet(() -> access.checkLocal(AccessControl.LocalRole.MEMBER, caller));
+    }
+
+    private boolean sees(ChannelId channel, ByteString identity) {
+        return peers.ofChannel(channel).getPeersByOrgMap().values().stream()
+                .flatMap(organisation -> organisation.getPeersList().stream())
+                .anyMatch(peer -> peer.getIdentity().equals(identity));
+    }
+
+    private static ChannelStatusResponse.Builder status(
+            ServedChannel channel, Leadership leadership, Optional<CatchUpProgress> catchUp) {
+        ChannelStatusResponse.Builder status = ChannelStatusResponse.newBuilder()
+                .setHeight(channel.height())
+                .setMspId(leadership.organisation().name())
+                .setLeader(leadership.leader().map(PkiId::bytes).orElse(ByteString.EMPTY))
+                .setIsLeader(leadership.ours())
+                .setConfigSequence(channel.configSequence())
+                .setValidatedHeight(channel.validatedHeight())
+                .setValidationObstacle(channel.obstacle().orElse(""));
+        catchUp.ifPresent(progress -> status.setCatchUp(catchUp(progress)));
+        return status;
+    }
+
+    private static CatchUp catchUp(CatchUpProgress progress) {
+        CatchUp.Builder catchUp = CatchUp.newBuilder()
+                .setTarget(progress.target())
+                .setBlocksPerSecond(progress.blocksPerSecond())
+                .setBytesPerSecond(progress.bytesPerSecond());
+        progress.timeLeft().ifPresent(left -> catchUp.setSecondsLeft(left.toMillis() / 1e3));
+        return catchUp.build();
+    }
+
+    private static String notHere(String channel) {
+        return "this node is not in channel '" + channel + "'";
+    }
+}

@@ -1,0 +1,42 @@
+package dev.grapevine.services.deliver;
+
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.proto.Rejection;
+import java.time.Instant;
+import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Block;
+
+/** A chain that Deliver streams read from. Safe from any thread; reading may wait for the disk. */
+public interface DeliverChain {
+    /** Number of blocks, those before {@link #first} included; at least one. */
+    long height();
+
+    /** How many blocks are as they will stay. The last ones may still get their validation codes. */
+    default long settledHeight() {
+        return height();
+    }
+
+    /** Number of the first block that is here: 0, unless the channel was joined with a snapshot. */
+    default long first() {
+        return 0;
+    }
+
+    /** A block from {@link #first} on and below the height. */
+    Block block(long number);
+
+    /**
+     * Calls {@code listener}, from any thread and never blocking, whenever a height or the configuration has changed.
+     *
+     * @return what ends the subscription
+     */
+    Runnable onChange(Runnable listener);
+
+    /** Sequence of the configuration in force; a stream's authorisation is looked at again when it grows. */
+    long configSequence();
+
+    /** Why this client may not read, if so. */
+    Optional<Rejection> authorise(SignedData seek);
+
+    /** When the client's certificate expires; empty if that cannot be told. */
+    Optional<Instant> expiry(SignedData seek);
+}

@@ -1,0 +1,220 @@
+package dev.grapevine.services.discovery;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.plan.EndorsementPlans;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.discovery.ChaincodeQuery;
+import org.hyperledger.fabric.protos.discovery.ChaincodeQueryResult;
+import org.hyperledger.fabric.protos.discovery.DiscoveryGrpc;
+import org.hyperledger.fabric.protos.discovery.EndorsementDescriptor;
+import org.hyperledger.fabric.protos.discovery.Error;
+import org.hyperledger.fabric.protos.discovery.PeerMembershipResult;
+import org.hyperledger.fabric.protos.discovery.Query;
+import org.hyperledger.fabric.protos.discovery.QueryResult;
+import org.hyperledger.fabric.protos.discovery.Request;
+import org.hyperledger.fabric.protos.discovery.Response;
+import org.hyperledger.fabric.protos.discovery.SignedRequest;
+import org.hyperledger.fabric.protos.peer.ChaincodeCall;
+import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
+
+/** {@code discovery.Discovery}: peers of a channel, peers this node sees, a channel's configuration, whom to ask for endorsements. */
+public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
+    /** The peers that this node sees. Safe from any thread. */
+    public interface Peers {
+        /** Alive peers by organisation, with their alive messages. */
+        PeerMembershipResult local();
+
+        /** Those of them in a channel, with their state info too; this node included. */
+        PeerMembershipResult ofChannel(ChannelId channel);
+    }
+
+    /** In one request, each interest counted; each costs a signature check and may be answered with everybody there is. */
+    static final int MAX_QUERIES = 16;
+
+    private final ServedChannels channels;
+    private final AccessControl access;
+    private final Peers peers;
+    private final EndorsementPlans plans;
+    private final AccessControl.LocalRole localRole;
+    private final boolean boundToTls;
+    private final Supplier<ByteString> clientCertificateHash;
+
+    /**
+     * Answers service discovery queries.
+     *
+     * @param localRole who may ask for the peers this node sees, channel or not
+     * @param boundToTls whether requests must name the TLS certificate of their client, as Fabric's must where clients have to
+     *     present one
+     * @param clientCertificateHash the hash of the TLS certificate of the call at hand
+     */
+    public DiscoveryService(
+            ServedChannels channels,
+            AccessControl access,
+            Peers peers,
+            EndorsementPlans plans,
+            AccessControl.LocalRole localRole,
+            boolean boundToTls,
+            Supplier<ByteString> clientCertificateHash) {
+        this.channels = channels;
+        this.access = access;
+        this.peers = peers;
+        this.plans = plans;
+        this.localRole = localRole;
+        this.boundToTls = boundToTls;
+        this.clientCertificateHash = clientCertificateHash;
+    }
+
+    @Override
+    public void discover(SignedRequest signed, StreamObserver<Response> client) {
+        Request request;
+        try {
+            request = BoundedParser.parse(signed.getPayload(), Request.getDefaultInstance());
+        } catch (InvalidProtocolBufferException e) {
+            refuse(client, "failed parsing request: " + e.getMessage());
+            return;
+        }
+        String defect = defect(request);
+        if (!defect.isEmpty()) {
+            refuse(client, defect);
+            return;
+        }
+        SignedData caller = new SignedData(
+                request.getAuthentication().getClientIdentity(), signed.getPayload(), signed.getSignature());
+        Response.Builder response = Response.newBuilder();
+        for (Query query : request.getQueriesList()) {
+            response.addResults(answer(query, caller));
+        }
+        client.onNext(response.build());
+        client.onCompleted();
+    }
+
+    private static void refuse(StreamObserver<Response> client, String why) {
+        client.onError(Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException());
+    }
+
+    private String defect(Request request) {
+        if (request.getAuthentication().getClientIdentity().isEmpty()) {
+            return "access denied, client identity wasn't supplied";
+        }
+        int queries = request.getQueriesList().stream()
+                .mapToInt(query -> Math.max(1, query.getCcQuery().getInterestsCount()))
+                .sum();
+        if (queries > MAX_QUERIES) {
+            return queries + " queries in one request; at most " + MAX_QUERIES;
+        }
+        if (!boundToTls) {
+            return "";
+        }
+        ByteString presented = clientCertificateHash.get();
+        if (presented.isEmpty()) {
+            return "client didn't send a TLS certificate";
+        }
+        return presented.equals(request.getAuthentication().getClientTlsCertHash())
+                ? ""
+                : "client claimed TLS hash doesn't match computed TLS hash from gRPC stream";
+    }
+
+    private QueryResult answer(Query query, SignedData caller) {
+        if (query.getChannel().isEmpty()) {
+            return access.checkLocal(localRole, caller).isPresent() ? error("access denied") : answerLocal(query);
+        }
+        Optional<ServedChannel> channel = channels.find(query.getChannel());
+        if (channel.isEmpty()) {
+            return error("access denied");
+        }
+        Optional<Rejection> refusal = access.checkChannel(channel.get().id(), "discovery", caller);
+        return refusal.isPresent() ? error("access denied") : answerChannel(query, channel.get());
+    }
+
+    private QueryResult answerLocal(Query query) {
+        return query.getQueryCase() == Query.QueryCase.LOCAL_PEERS
+                ? QueryResult.newBuilder().setMembers(peers.local()).build()
+                : error("unknown or missing request type");
+    }
+
+    private QueryResult answerChannel(Query query, ServedChannel channel) {
+        return switch (query.getQueryCase()) {
+            case CONFIG_QUERY ->
+                QueryResult.newBuilder()
+                        .setConfigResult(channel.discoveryConfig())
+                        .build();
+            case PEER_QUERY -> members(query.getPeerQuery().getFilter(), channel.id());
+            case CC_QUERY -> endorsers(query.getCcQuery(), channel.id());
+            default -> error("unknown or missing request type");
+        };
+    }
+
+    private QueryResult members(ChaincodeInterest filter, ChannelId channel) {
+        Verdict<PeerMembershipResult> members = filter.getChaincodesCount() == 0
+                ? Verdict.accepted(peers.ofChannel(channel))
+                : plans.endorsers(channel, filter);
+        return members.isAccepted()
+                ? QueryResult.newBuilder().setMembers(members.value()).build()
+                : error(members.rejection().detail());
+    }
+
+    private QueryResult endorsers(ChaincodeQuery query, ChannelId channel) {
+        String defect = defect(query);
+        if (!defect.isEmpty()) {
+            return error(defect);
+        }
+        ChaincodeQueryResult.Builder result = ChaincodeQueryResult.newBuilder();
+        for (ChaincodeInterest interest : query.getInterestsList()) {
+            Verdict<EndorsementDescriptor> plan = plans.plan(channel, interest);
+            if (!plan.isAccepted()) {
+                return error("failed constructing descriptor for " + describe(interest) + ": "
+                        + plan.rejection().detail());
+            }
+            result.addContent(plan.value());
+        }
+        return QueryResult.newBuilder().setCcQueryRes(result).build();
+    }
+
+    private static String defect(ChaincodeQuery query) {
+        if (query.getInterestsCount() == 0) {
+            return "chaincode query must have at least one chaincode interest";
+        }
+        if (query.getInterestsList().stream().anyMatch(interest -> interest.getChaincodesCount() == 0)) {
+            return "chaincode interest must contain at least one chaincode";
+        }
+        return query.getInterestsList().stream()
+                        .flatMap(interest -> interest.getChaincodesList().stream())
+                        .anyMatch(call -> call.getName().isEmpty())
+                ? "chaincode name in interest cannot be empty"
+                : "";
+    }
+
+    /** As Fabric writes it, by which clients know it; without the policies of keys. */
+    private static String describe(ChaincodeInterest interest) {
+        StringBuilder text = new StringBuilder();
+        for (ChaincodeCall call : interest.getChaincodesList()) {
+            text.append(text.isEmpty() ? "" : " ")
+                    .append("chaincodes:<name:\"")
+                    .append(call.getName())
+                    .append("\" ");
+            call.getCollectionNamesList()
+                    .forEach(name ->
+                            text.append("collection_names:\"").append(name).append("\" "));
+            text.append(call.getNoPrivateReads() ? "no_private_reads:true >" : ">");
+        }
+        return text.toString();
+    }
+
+    private static QueryResult error(String content) {
+        return QueryResult.newBuilder()
+                .setError(Error.newBuilder().setContent(content))
+                .build();
+    }
+}

@@ -1,0 +1,135 @@
+package dev.grapevine.services.endorser;
+
+import static dev.grapevine.services.endorser.SystemChaincode.error;
+import static dev.grapevine.services.endorser.SystemChaincode.success;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.AccessControl.LocalRole;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.peer.ChannelInfo;
+import org.hyperledger.fabric.protos.peer.ChannelQueryResponse;
+import org.hyperledger.fabric.protos.peer.JoinBySnapshotStatus;
+import org.hyperledger.fabric.protos.peer.Response;
+
+/** CSCC: joins channels and tells of their configuration. */
+record ConfigurationChaincode(ServedChannels channels, AccessControl access) implements SystemChaincode {
+    static final String NAME = "cscc";
+
+    /** How long a caller waits to hear whether a snapshot is good. */
+    private static final long PATIENCE_SECONDS = 10;
+
+    @Override
+    public Response invoke(Proposal proposal) {
+        return switch (proposal.function()) {
+            case "JoinChain" -> withArgument(proposal, block -> join(proposal, block));
+            case "JoinChainBySnapshot" -> withArgument(proposal, folder -> joinWith(proposal, folder.toStringUtf8()));
+            case "JoinBySnapshotStatus" -> joining(proposal);
+            case "GetChannels" -> list(proposal);
+            case "GetConfigBlock" ->
+                withArgument(proposal, name -> ofChannel(proposal, name, ConfigurationChaincode::configBlock));
+            case "GetChannelConfig" ->
+                withArgument(
+                        proposal,
+                        name -> ofChannel(
+                                proposal,
+                                name,
+                                channel -> success(channel.config().toByteString())));
+            default -> error("Requested function " + proposal.function() + " not found.");
+        };
+    }
+
+    private static Response withArgument(Proposal proposal, Function<ByteString, Response> function) {
+        int count = proposal.arguments().size();
+        return count < 2
+                ? error("Incorrect number of arguments, " + count)
+                : function.apply(proposal.arguments().get(1));
+    }
+
+    private Response join(Proposal proposal, ByteString bytes) {
+        return forAdministrators(proposal, () -> {
+            try {
+                Verdict<ChannelId> joined = channels.join(Block.parseFrom(bytes));
+                return joined.isAccepted()
+                        ? success(ByteString.EMPTY)
+                        : error("\"JoinChain\" failed: " + joined.rejection().detail());
+            } catch (InvalidProtocolBufferException e) {
+                return error("Failed to reconstruct the genesis block, " + e.getMessage());
+            }
+        });
+    }
+
+    private Response forAdministrators(Proposal proposal, Supplier<Response> function) {
+        return access.checkLocal(LocalRole.ADMIN, proposal.caller())
+                .map(refusal -> error("access denied for [" + proposal.function() + "]: [" + refusal.detail() + "]"))
+                .orElseGet(function);
+    }
+
+    /** Joins with a snapshot. What takes longer than the caller should wait goes on; that is what the status is for. */
+    private Response joinWith(Proposal proposal, String folder) {
+        return forAdministrators(proposal, () -> {
+            if (folder.isEmpty()) {
+                return error("Cannot join the channel, no snapshot directory provided");
+            }
+            return channels.join(Path.of(folder))
+                    .thenApply(joined -> joined.isAccepted()
+                            ? success(ByteString.EMPTY)
+                            : error("cannot create ledger from snapshot " + folder + ": "
+                                    + joined.rejection().detail()))
+                    .completeOnTimeout(success(ByteString.EMPTY), PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        });
+    }
+
+    private Response joining(Proposal proposal) {
+        return forAdministrators(proposal, () -> {
+            JoinBySnapshotStatus.Builder status = JoinBySnapshotStatus.newBuilder();
+            channels.joiningWith()
+                    .ifPresent(folder -> status.setInProgress(true).setBootstrappingSnapshotDir(folder.toString()));
+            return success(status.build().toByteString());
+        });
+    }
+
+    private Response list(Proposal proposal) {
+        Optional<Rejection> refusal = access.checkLocal(LocalRole.MEMBER, proposal.caller());
+        if (refusal.isPresent()) {
+            return error("access denied for [GetChannels]: [" + refusal.get().detail() + "]");
+        }
+        ChannelQueryResponse.Builder answer = ChannelQueryResponse.newBuilder();
+        for (ChannelId channel : channels.names()) {
+            answer.addChannels(ChannelInfo.newBuilder().setChannelId(channel.name()));
+        }
+        return success(answer.build().toByteString());
+    }
+
+    private static Response configBlock(ServedChannel channel) {
+        return channel.configBlock()
+                .map(block -> success(block.toByteString()))
+                .orElseGet(() -> error("cannot serve the configuration block. " + ServedChannel.beginning(channel)
+                        + "; GetChannelConfig tells the configuration"));
+    }
+
+    private Response ofChannel(Proposal proposal, ByteString name, Function<ServedChannel, Response> answer) {
+        Optional<ServedChannel> channel = channels.find(name.toStringUtf8());
+        if (channel.isEmpty()) {
+            return error("Unknown channel ID, " + name.toStringUtf8());
+        }
+        Optional<Rejection> refusal =
+                access.checkChannel(channel.get().id(), NAME + "/" + proposal.function(), proposal.caller());
+        return refusal.isPresent()
+                ? error("access denied for [" + proposal.function() + "][" + name.toStringUtf8() + "]: "
+                        + refusal.get().detail())
+                : answer.apply(channel.get());
+    }
+}

@@ -1,0 +1,147 @@
+package dev.grapevine.services.gateway;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.services.gateway.ProposalGate.Proposed;
+import io.grpc.Status.Code;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
+import org.hyperledger.fabric.protos.peer.Endorsement;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects the endorsements of one transaction: asks the endorsers of a combination at the same time, another one of the same group where
+ * one fails, and the next combination when a group has no more. Answers come on any thread.
+ */
+final class EndorsementRound {
+    private static final Logger log = LoggerFactory.getLogger(EndorsementRound.class);
+
+    private final ProposalCalls calls;
+    private final Proposed proposal;
+    private final List<Map<String, Integer>> layouts;
+    private final Map<String, Deque<RemoteEndorser>> untried = new HashMap<>();
+    private final Map<String, List<Endorsement>> collected = new HashMap<>();
+    private final List<ErrorDetail> details = new ArrayList<>();
+    /** The result that all endorsers must come to. */
+    private @Nullable ByteString result;
+
+    EndorsementRound(ProposalCalls calls, Proposed proposal, EndorsementPlan plan) {
+        this.calls = calls;
+        this.proposal = proposal;
+        this.layouts = plan.layouts();
+        plan.groups().forEach((group, endorsers) -> {
+            untried.put(group, new ArrayDeque<>(endorsers));
+            collected.put(group, new ArrayList<>());
+        });
+    }
+
+    /** Counts what an endorser has answered before the round, if the plan has any use for it. */
+    synchronized void add(RemoteEndorser endorser, ProposalResponse response) {
+        result = response.getPayload();
+        untried.forEach((group, endorsers) -> {
+            if (endorsers.remove(endorser)) {
+                collected.get(group).add(response.getEndorsement());
+            }
+        });
+    }
+
+    /** Fails with everything that endorsers have said if there are too few of one mind. */
+    CompletableFuture<ChaincodeEndorsedAction> collect() {
+        return tryLayout(0);
+    }
+
+    private CompletableFuture<ChaincodeEndorsedAction> tryLayout(int index) {
+        if (index == layouts.size()) {
+            throw failure();
+        }
+        Map<String, Integer> layout = layouts.get(index);
+        if (!isWithinReach(layout)) {
+            return tryLayout(index + 1);
+        }
+        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        layout.forEach((group, quantity) -> {
+            for (int missing = quantity - count(group); missing > 0; missing--) {
+                asked.add(askOne(group));
+            }
+        });
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+                .thenCompose(done ->
+                        isComplete(layout) ? CompletableFuture.completedFuture(action(layout)) : tryLayout(index + 1));
+    }
+
+    /** Done when a member of a group has endorsed, or none is left to ask. */
+    private CompletableFuture<Void> askOne(String group) {
+        RemoteEndorser next = next(group);
+        return next == null
+                ? CompletableFuture.completedFuture(null)
+                : calls.ask(next.node(), proposal)
+                        .thenCompose(answer ->
+                                take(group, next, answer) ? CompletableFuture.completedFuture(null) : askOne(group));
+    }
+
+    private synchronized @Nullable RemoteEndorser next(String group) {
+        return untried.get(group).poll();
+    }
+
+    /** Keeps an endorsement; false if there is none, or one of another result. */
+    private synchronized boolean take(String group, RemoteEndorser endorser, EndorserAnswer answer) {
+        if (!answer.isSuccess()) {
+            details.add(endorser.node().detail(answer.message()));
+            return false;
+        }
+        ByteString other = answer.response().getPayload();
+        if (result == null) {
+            result = other;
+        }
+        if (!other.equals(result)) {
+            log.warn(
+                    "{} of {} has another result than the first endorser; they differ in: {}",
+                    endorser.node().name(),
+                    endorser.node().organisation(),
+                    ResultDifference.between(result, other));
+            details.add(endorser.node().detail("ProposalResponsePayloads do not match"));
+            return false;
+        }
+        collected.get(group).add(answer.response().getEndorsement());
+        return true;
+    }
+
+    private synchronized int count(String group) {
+        return collected.get(group).size();
+    }
+
+    private synchronized boolean isWithinReach(Map<String, Integer> layout) {
+        return layout.entrySet().stream()
+                .allMatch(group ->
+                        count(group.getKey()) + untried.get(group.getKey()).size() >= group.getValue());
+    }
+
+    private synchronized boolean isComplete(Map<String, Integer> layout) {
+        return layout.entrySet().stream().allMatch(group -> count(group.getKey()) >= group.getValue());
+    }
+
+    private synchronized ChaincodeEndorsedAction action(Map<String, Integer> layout) {
+        ChaincodeEndorsedAction.Builder action = ChaincodeEndorsedAction.newBuilder();
+        if (result != null) {
+            action.setProposalResponsePayload(result);
+        }
+        layout.keySet().forEach(group -> action.addAllEndorsements(collected.get(group)));
+        return action.build();
+    }
+
+    private synchronized RuntimeException failure() {
+        return Refusals.of(
+                Code.ABORTED,
+                "failed to collect enough transaction endorsements, see attached details for more info",
+                details);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.grapevine.services.gateway;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.services.gateway.ProposalGate.Proposed;
+import io.grpc.Context;
+import io.grpc.Status.Code;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
+import org.hyperledger.fabric.protos.gateway.EvaluateResponse;
+import org.hyperledger.fabric.protos.peer.ChaincodeAction;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
+import org.hyperledger.fabric.protos.peer.Response;
+
+/** Has one peer run a chaincode for a client that only wants the result. */
+record Evaluations(
+        ProposalGate gate, EndorserDirectory directory, ProposalCalls calls, OwnChaincodes own, Executor executor) {
+    CompletableFuture<EvaluateResponse> evaluate(EvaluateRequest request) {
+        Proposed proposed = gate.read(request.getProposedTransaction(), Code.UNAVAILABLE);
+        Set<String> targets = Set.copyOf(request.getTargetOrganizationsList());
+        if (own.have(proposed.proposal().channel(), proposed.chaincode())
+                && (targets.isEmpty() || targets.contains(own.organisation().name()))) {
+            return own.ask(proposed.signed()).thenApply(answer -> result(own.node(), answer, new ArrayList<>()));
+        }
+        ProposalGate.refusal(proposed).ifPresent(why -> {
+            throw Refusals.of(
+                    Code.FAILED_PRECONDITION,
+                    "evaluate call to endorser returned error: " + why,
+                    List.of(own.node().detail(why)));
+        });
+        Executor inCall = Context.current().fixedContextExecutor(executor);
+        return directory
+                .of(proposed.channel(), inCall)
+                .thenCompose(all -> ask(choose(all, proposed, targets), 0, proposed, new ArrayList<>()));
+    }
+
+    /** Own organisation first, then the others, in either the highest first. Transient data goes to nobody who is not named. */
+    private List<RemoteNode> choose(List<RemoteEndorser> all, Proposed proposed, Set<String> targets) {
+        boolean ownOnly = targets.isEmpty() && proposed.proposal().hasTransientData();
+        List<RemoteNode> ours = new ArrayList<>();
+        List<RemoteNode> others = new ArrayList<>();
+        for (RemoteEndorser endorser : all) {
+            MspId organisation = endorser.node().organisation();
+            if (endorser.runs(proposed.chaincode()) && (targets.isEmpty() || targets.contains(organisation.name()))) {
+                (organisation.equals(own.organisation()) ? ours : others).add(endorser.node());
+            }
+        }
+        List<RemoteNode> chosen = new ArrayList<>(ours);
+        if (!ownOnly) {
+            chosen.addAll(others);
+        }
+        if (chosen.isEmpty()) {
+            throw Refusals.of(
+                    Code.FAILED_PRECONDITION,
+                    (ownOnly
+                                    ? "no endorsers found in the gateway's organization; retry specifying target"
+                                            + " organization(s) to protect transient data: "
+                                    : "")
+                            + "no peers available to evaluate chaincode " + proposed.chaincode() + " in channel "
+                            + proposed.proposal().channel());
+        }
+        return chosen;
+    }
+
+    private CompletableFuture<EvaluateResponse> ask(
+            List<RemoteNode> endorsers, int next, Proposed proposed, List<ErrorDetail> details) {
+        RemoteNode endorser = endorsers.get(next);
+        return calls.ask(endorser, proposed).thenCompose(answer -> {
+            if (answer.isFinal() || next + 1 == endorsers.size()) {
+                return CompletableFuture.completedFuture(result(endorser, answer, details));
+            }
+            details.add(endorser.detail(answer.message()));
+            return ask(endorsers, next + 1, proposed, details);
+        });
+    }
+
+    private static EvaluateResponse result(RemoteNode endorser, EndorserAnswer answer, List<ErrorDetail> before) {
+        if (!answer.isSuccess()) {
+            before.add(endorser.detail(answer.message()));
+            throw Refusals.of(
+                    answer.code(),
+                    answer.isFinal()
+                            ? "evaluate call to endorser returned error: " + answer.message()
+                            : "failed to evaluate transaction, see attached details for more info",
+                    before);
+        }
+        Response response = answer.response().getResponse();
+        return EvaluateResponse.newBuilder()
+                .setResult(response.toBuilder().setPayload(payload(answer.response())))
+                .build();
+    }
+
+    /** The result that was endorsed; what stands beside it need not be the same. */
+    private static ByteString payload(ProposalResponse response) {
+        if (response.getPayload().isEmpty()) {
+            return response.getResponse().getPayload();
+        }
+        try {
+            ProposalResponsePayload endorsed =
+                    BoundedParser.parse(response.getPayload(), ProposalResponsePayload.getDefaultInstance());
+            return BoundedParser.parse(endorsed.getExtension(), ChaincodeAction.getDefaultInstance())
+                    .getResponse()
+                    .getPayload();
+        } catch (InvalidProtocolBufferException e) {
+            return response.getResponse().getPayload();
+        }
+    }
+}

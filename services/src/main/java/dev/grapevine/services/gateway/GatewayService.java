@@ -1,0 +1,95 @@
+package dev.grapevine.services.gateway;
+
+import dev.grapevine.state.deliver.AddressOverride;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.gateway.ChaincodeEventsResponse;
+import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
+import org.hyperledger.fabric.protos.gateway.EndorseRequest;
+import org.hyperledger.fabric.protos.gateway.EndorseResponse;
+import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
+import org.hyperledger.fabric.protos.gateway.EvaluateResponse;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
+import org.hyperledger.fabric.protos.gateway.SignedChaincodeEventsRequest;
+import org.hyperledger.fabric.protos.gateway.SignedCommitStatusRequest;
+import org.hyperledger.fabric.protos.gateway.SubmitRequest;
+import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+
+/** The methods of {@code gateway.Gateway}: each call goes to the class that knows how, and ends with the client. */
+public final class GatewayService extends GatewayGrpc.GatewayImplBase {
+    private final Evaluations evaluations;
+    private final Endorsing endorsing;
+    private final Submissions submissions;
+    private final CommitStatuses statuses;
+    private final ChaincodeEvents events;
+
+    /** @param overrides of the addresses of ordering nodes */
+    public GatewayService(GatewayPorts ports, GatewayTimeouts timeouts, List<AddressOverride> overrides) {
+        RecentFailures failures = new RecentFailures();
+        RemoteCalls calls = new RemoteCalls(ports.connections(), failures, ComingAnswers.ofProcess());
+        ProposalGate gate = new ProposalGate(ports.channels());
+        OwnChaincodes own = new OwnChaincodes(ports.endorser(), ports.self());
+        ProposalCalls proposals = new ProposalCalls(calls, own, timeouts.endorsement(), ports.executor());
+        EndorserDirectory directory = new EndorserDirectory(ports.peers(), own, failures);
+        this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());
+        KeptPlans plans = new KeptPlans(ports.plans(), ports.clock());
+        this.endorsing = new Endorsing(gate, directory, plans, proposals, ports.self(), ports.executor());
+        this.submissions = new Submissions(
+                ports.channels(), new Ordering(new Broadcast(calls, timeouts.broadcast()), failures), overrides);
+        this.statuses = new CommitStatuses(ports.channels());
+        this.events = new ChaincodeEvents(ports.channels(), ports.executor(), ports.clock());
+    }
+
+    @Override
+    public void evaluate(EvaluateRequest request, StreamObserver<EvaluateResponse> client) {
+        answer(client, () -> evaluations.evaluate(request));
+    }
+
+    @Override
+    public void endorse(EndorseRequest request, StreamObserver<EndorseResponse> client) {
+        answer(client, () -> endorsing.endorse(request));
+    }
+
+    @Override
+    public void submit(SubmitRequest request, StreamObserver<SubmitResponse> client) {
+        answer(client, () -> submissions.submit(request));
+    }
+
+    @Override
+    public void commitStatus(SignedCommitStatusRequest request, StreamObserver<CommitStatusResponse> client) {
+        answer(client, () -> statuses.answer(request));
+    }
+
+    @Override
+    public void chaincodeEvents(SignedChaincodeEventsRequest request, StreamObserver<ChaincodeEventsResponse> client) {
+        try {
+            events.stream(request, (ServerCallStreamObserver<ChaincodeEventsResponse>) client);
+        } catch (StatusRuntimeException refusal) {
+            client.onError(refusal);
+        }
+    }
+
+    /** @param begin makes the answer, or throws what the client is to be told instead */
+    private static <A> void answer(StreamObserver<A> client, Supplier<CompletableFuture<A>> begin) {
+        CompletableFuture<A> answer;
+        try {
+            answer = begin.get();
+        } catch (RuntimeException failure) {
+            client.onError(Refusals.of(failure));
+            return;
+        }
+        ((ServerCallStreamObserver<A>) client).setOnCancelHandler(() -> answer.cancel(false));
+        CompletableFuture<A> unused = answer.whenComplete((value, failure) -> {
+            if (failure == null) {
+                client.onNext(value);
+                client.onCompleted();
+            } else {
+                client.onError(Refusals.of(failure));
+            }
+        });
+    }
+}

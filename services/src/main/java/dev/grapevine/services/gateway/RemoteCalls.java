@@ -1,0 +1,99 @@
+package dev.grapevine.services.gateway;
+
+import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.node.server.BoundedAnswers;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Asks another node one thing: sends one request and takes one answer, whether its method has streams or not. */
+record RemoteCalls(Connections connections, RecentFailures failures, ComingAnswers coming) {
+    private static final String TOO_LARGE = "there is no room for its answer";
+
+    /**
+     * Begins a call, which ends with the {@linkplain io.grpc.Context#current() context} that it is made in.
+     *
+     * @param patience for everything, connecting included
+     * @return fails with a {@link StatusRuntimeException} if there is no answer
+     */
+    <Q, A> CompletableFuture<A> ask(RemoteNode node, MethodDescriptor<Q, A> method, Q request, Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        CompletableFuture<A> answer = new CompletableFuture<>();
+        attempt(node, method, request, deadline, true, answer);
+        return answer;
+    }
+
+    private <Q, A> void attempt(
+            RemoteNode node,
+            MethodDescriptor<Q, A> method,
+            Q request,
+            long deadline,
+            boolean mayRepeat,
+            CompletableFuture<A> answer) {
+        ManagedChannel channel;
+        try {
+            channel = connections.to(node);
+        } catch (IllegalArgumentException useless) {
+            answer.completeExceptionally(Refusals.of(Status.Code.UNAVAILABLE, String.valueOf(useless.getMessage())));
+            return;
+        }
+        AtomicReference<ClientCall<Q, A>> begun = new AtomicReference<>();
+        ClientCall<Q, A> call = channel.newCall(
+                BoundedAnswers.of(method),
+                CallOptions.DEFAULT
+                        .withDeadlineAfter(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+                        .withStreamTracerFactory(coming.watch(node, () -> {
+                            failures.note(node, TOO_LARGE);
+                            begun.get().cancel(TOO_LARGE, null);
+                        })));
+        begun.set(call);
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(A message) {
+                        failures.forget(node);
+                        answer.complete(message);
+                    }
+
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        if (answer.isDone()) {
+                            return;
+                        }
+                        if (hasFailed(status, deadline)) {
+                            connections.drop(node, channel);
+                            failures.note(node, Reasons.of(status));
+                        }
+                        // The connection may have ended since it was last used, and a new one will do.
+                        if (mayRepeat && status.getCode() == Status.Code.UNAVAILABLE) {
+                            attempt(node, method, request, deadline, false, answer);
+                        } else {
+                            answer.completeExceptionally(
+                                    status.isOk()
+                                            ? Refusals.of(
+                                                    Status.Code.UNAVAILABLE, "it ended the call without an answer")
+                                            : status.asRuntimeException());
+                        }
+                    }
+                },
+                new Metadata());
+        // A second message would be a fault of the other side; asking for it lets gRPC notice the end of the call.
+        call.request(2);
+        call.sendMessage(request);
+        call.halfClose();
+    }
+
+    /** Whether the node is to blame for the end of a call, and not a client that had less patience. */
+    private static boolean hasFailed(Status status, long deadline) {
+        return status.getCode() == Status.Code.UNAVAILABLE
+                || (status.getCode() == Status.Code.DEADLINE_EXCEEDED && System.nanoTime() - deadline >= 0);
+    }
+}

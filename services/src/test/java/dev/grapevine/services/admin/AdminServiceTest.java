@@ -1,0 +1,282 @@
+package dev.grapevine.services.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cluster.admin.AdminGate;
+import dev.grapevine.cluster.admin.MemberAdmin;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.admin.AdminGrpc;
+import dev.grapevine.proto.admin.AdminRequest;
+import dev.grapevine.proto.admin.ChallengeRequest;
+import dev.grapevine.proto.admin.ChannelStatus;
+import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.LeaveChannel;
+import dev.grapevine.proto.admin.SharedMapUse;
+import dev.grapevine.proto.admin.SignedAdminRequest;
+import dev.grapevine.services.Loopback;
+import dev.grapevine.services.MemoryChain;
+import dev.grapevine.services.MemoryChannels;
+import dev.grapevine.services.TestBlocks;
+import dev.grapevine.services.discovery.DiscoveryService;
+import dev.grapevine.state.CatchUpProgress;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.hyperledger.fabric.protos.discovery.Peer;
+import org.hyperledger.fabric.protos.discovery.PeerMembershipResult;
+import org.hyperledger.fabric.protos.discovery.Peers;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class AdminServiceTest {
+    private static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
+    private static final ByteString TLS_HASH = ByteString.copyFromUtf8("hash of the client's certificate");
+    private static final ByteString NODE_HASH = ByteString.copyFromUtf8("hash of the node's certificate");
+
+    private final MemoryChain chain = new MemoryChain("lab", TestBlocks.block(0));
+    private final MemoryChannels channels = new MemoryChannels(chain);
+    private Instant now = NOW;
+    private Loopback loopback;
+
+    @BeforeEach
+    void connect() throws IOException {
+        loopback = start(NODE_HASH);
+    }
+
+    /** A node, or the same one after a restart. */
+    private Loopback start(ByteString certificateHash) throws IOException {
+        InstantSource clock = () -> now;
+        return new Loopback(new AdminService(
+                channels,
+                channels,
+                new OnePeer(ByteString.copyFromUtf8("peer")),
+                new MemberAdmin.Uses(this::use, (wanted, client) -> client.onCompleted()),
+                new AdminGate.Binding(true, certificateHash),
+                clock.withZone(ZoneOffset.UTC),
+                () -> TLS_HASH));
+    }
+
+    private Map<String, ByteString> use(SharedMapUse wanted) {
+        if (wanted.getMap().equals("routes")) {
+            return Map.of("billing", wanted.getValue());
+        }
+        throw new IllegalArgumentException("no map " + wanted.getMap());
+    }
+
+    @AfterEach
+    void close() {
+        loopback.close();
+    }
+
+    @Test
+    void anAdministratorHasTheNodeLeaveAChannel() {
+        send(request -> request);
+
+        assertThat(channels.names()).isEmpty();
+    }
+
+    @Test
+    void anAdministratorUsesSharedMaps() {
+        SharedMapUse put = SharedMapUse.newBuilder()
+                .setMap("routes")
+                .setKey("billing")
+                .setValue(NODE_HASH)
+                .build();
+        AdminGrpc.AdminBlockingStub node = AdminGrpc.newBlockingStub(loopback.channel());
+
+        assertThat(node.useSharedMap(request(each -> each.setSharedMapUse(put))).getValuesMap())
+                .containsEntry("billing", NODE_HASH);
+        assertThatThrownBy(() -> node.useSharedMap(
+                        request(each -> each.setSharedMapUse(put.toBuilder().setMap("other")))))
+                .hasMessageContaining("INVALID_ARGUMENT: no map other");
+        assertThatThrownBy(() -> node.useSharedMap(
+                        request(each -> each.setSharedMapUse(put).setCreator(ByteString.copyFromUtf8("member")))))
+                .hasMessageContaining("PERMISSION_DENIED");
+    }
+
+    @Test
+    void aRequestCountsOnce() {
+        SignedAdminRequest request = request(each -> each);
+        send(request);
+
+        assertRefused(request, "PERMISSION_DENIED: replayed-request");
+    }
+
+    @Test
+    void aChannelThatIsNotHereCannotBeLeft() {
+        assertRefused(
+                request(each -> each.setLeaveChannel(LeaveChannel.newBuilder().setChannel("other"))), "NOT_FOUND");
+    }
+
+    @Test
+    void nobodyElseIsLetIn() {
+        assertRefused(request(each -> each.setCreator(ByteString.copyFromUtf8("member"))), "PERMISSION_DENIED");
+    }
+
+    @Test
+    void whoShowsARequestAgainLaterOrAfterARestartIsRefused() throws IOException {
+        SignedAdminRequest request = request(each -> each);
+        loopback.close();
+        loopback = start(NODE_HASH);
+        assertRefused(request, "PERMISSION_DENIED: stale-request");
+
+        SignedAdminRequest kept = request(each -> each);
+        now = NOW.plusSeconds(60).plusMillis(1);
+        assertRefused(kept, "PERMISSION_DENIED: stale-request");
+        assertThat(channels.names()).hasSize(1);
+    }
+
+    @Test
+    void whoShowsARequestToAnotherNodeOfTheOrganisationIsRefused() throws IOException {
+        SignedAdminRequest request = request(each -> each);
+        loopback.close();
+        loopback = start(ByteString.copyFromUtf8("hash of the other node's certificate"));
+
+        assertRefused(request, "PERMISSION_DENIED: stale-request");
+    }
+
+    @Test
+    void nobodyBetweenCallerAndNodeCanHaveARequestSignedForAnotherNode() {
+        SignedAdminRequest forwarded =
+                request(each -> each.setNodeTlsCertHash(ByteString.copyFromUtf8("hash of the one between")));
+
+        assertRefused(forwarded, "PERMISSION_DENIED: misdirected-request");
+    }
+
+    @Test
+    void aRequestSignedForAnotherTlsCertificateIsRefused() {
+        assertRefused(request(each -> each.setTlsCertHash(ByteString.copyFromUtf8("another"))), "unbound-request");
+    }
+
+    @Test
+    void aForgedChallengeOrGarbageIsRefused() {
+        assertRefused(request(each -> each.setChallenge(ByteString.copyFromUtf8("short"))), "stale-request");
+        assertRefused(
+                SignedAdminRequest.newBuilder()
+                        .setPayload(ByteString.copyFromUtf8("\u0001x"))
+                        .build(),
+                "malformed-request");
+        assertRefused(request(AdminRequest.Builder::clearLeaveChannel), "INVALID_ARGUMENT");
+        assertThat(channels.names()).hasSize(1);
+    }
+
+    @Test
+    void aReaderIsToldHowFarTheNodeIsAndWhoLeadsAsOftenAsItAsks() {
+        SignedAdminRequest request = statusRequest("reader", "lab");
+        var unused = status(request);
+
+        ChannelStatusResponse status = status(request);
+
+        assertThat(status.getHeight()).isEqualTo(1);
+        assertThat(status.getMspId()).isEqualTo("Org1MSP");
+        assertThat(status.getLeader()).isEqualTo(MemoryChannels.LEADER.bytes());
+        assertThat(status.getIsLeader()).isFalse();
+        assertThat(status.hasCatchUp()).isFalse();
+    }
+
+    @Test
+    void aPeerIsToldWhetherItIsSeenInTheChannel() {
+        assertThat(status(statusRequest("peer", "lab")).getSeesCaller()).isTrue();
+        ChannelStatusResponse ofOther = status(statusRequest("reader", "lab"));
+        assertThat(ofOther.hasSeesCaller()).isTrue();
+        assertThat(ofOther.getSeesCaller()).isFalse();
+    }
+
+    /** The view of a node that sees one peer in each channel. */
+    private record OnePeer(ByteString identity) implements DiscoveryService.Peers {
+        @Override
+        public PeerMembershipResult local() {
+            return PeerMembershipResult.newBuilder()
+                    .putPeersByOrg(
+                            "Org1MSP",
+                            Peers.newBuilder()
+                                    .addPeers(Peer.newBuilder().setIdentity(identity))
+                                    .build())
+                    .build();
+        }
+
+        @Override
+        public PeerMembershipResult ofChannel(ChannelId channel) {
+            return local();
+        }
+    }
+
+    @Test
+    void aReaderIsToldHowCatchingUpGoes() {
+        channels.catchUp = Optional.of(new CatchUpProgress(1, 2001, 500, 5e6));
+
+        ChannelStatusResponse status = status(statusRequest("reader", "lab"));
+
+        assertThat(status.getCatchUp().getTarget()).isEqualTo(2001);
+        assertThat(status.getCatchUp().getBlocksPerSecond()).isEqualTo(500);
+        assertThat(status.getCatchUp().getBytesPerSecond()).isEqualTo(5e6);
+        assertThat(status.getCatchUp().getSecondsLeft()).isEqualTo(4);
+    }
+
+    @Test
+    void strangersAreNotToldTheStatusNorWhetherAChannelIsHere() {
+        chain.refusal = Optional.of(new Rejection("not-a-reader", "a stranger"));
+
+        assertStatusRefused(statusRequest("stranger", "lab"), "PERMISSION_DENIED: not-a-reader");
+        assertStatusRefused(statusRequest("stranger", "other"), "PERMISSION_DENIED: not-MEMBER");
+        assertStatusRefused(statusRequest("member", "other"), "NOT_FOUND");
+    }
+
+    @Test
+    void aRequestToLeaveIsNoneForTheStatusAndTheOtherWayRound() {
+        assertRefused(statusRequest("admin", "lab"), "INVALID_ARGUMENT");
+        assertStatusRefused(request(each -> each.setCreator(ByteString.copyFromUtf8("member"))), "INVALID_ARGUMENT");
+    }
+
+    private SignedAdminRequest statusRequest(String caller, String channel) {
+        return request(each -> each.setCreator(ByteString.copyFromUtf8(caller))
+                .setChannelStatus(ChannelStatus.newBuilder().setChannel(channel)));
+    }
+
+    private ChannelStatusResponse status(SignedAdminRequest request) {
+        return AdminGrpc.newBlockingStub(loopback.channel()).channelStatus(request);
+    }
+
+    private void assertStatusRefused(SignedAdminRequest request, String why) {
+        assertThatThrownBy(() -> status(request))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageContaining(why);
+    }
+
+    private void assertRefused(SignedAdminRequest request, String why) {
+        assertThatThrownBy(() -> send(request))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageContaining(why);
+    }
+
+    private void send(UnaryOperator<AdminRequest.Builder> change) {
+        send(request(change));
+    }
+
+    private void send(SignedAdminRequest request) {
+        var unused = AdminGrpc.newBlockingStub(loopback.channel()).leaveChannel(request);
+    }
+
+    private SignedAdminRequest request(UnaryOperator<AdminRequest.Builder> change) {
+        AdminRequest.Builder request = AdminRequest.newBuilder()
+                .setCreator(ByteString.copyFromUtf8("admin"))
+                .setChallenge(AdminGrpc.newBlockingStub(loopback.channel())
+                        .challenge(ChallengeRequest.getDefaultInstance())
+                        .getChallenge())
+                .setNodeTlsCertHash(NODE_HASH)
+                .setTlsCertHash(TLS_HASH)
+                .setLeaveChannel(LeaveChannel.newBuilder().setChannel("lab"));
+        return SignedAdminRequest.newBuilder()
+                .setPayload(change.apply(request).build().toByteString())
+                .build();
+    }
+}

@@ -1,0 +1,260 @@
+package dev.grapevine.services.gateway;
+
+import static dev.grapevine.services.gateway.TestGateway.ORG1;
+import static dev.grapevine.services.gateway.TestGateway.ORG2;
+import static dev.grapevine.services.gateway.TestGateway.failure;
+import static dev.grapevine.services.gateway.TestGateway.refused;
+import static dev.grapevine.services.gateway.TestGateway.success;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.TestProposal;
+import dev.grapevine.services.gateway.TestGateway.Refused;
+import io.grpc.Status.Code;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Payload;
+import org.hyperledger.fabric.protos.discovery.EndorsementDescriptor;
+import org.hyperledger.fabric.protos.discovery.Layout;
+import org.hyperledger.fabric.protos.discovery.Peer;
+import org.hyperledger.fabric.protos.discovery.Peers;
+import org.hyperledger.fabric.protos.gateway.EndorseRequest;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.gossip.GossipMessage;
+import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
+import org.hyperledger.fabric.protos.peer.ChaincodeCall;
+import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
+import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
+import org.hyperledger.fabric.protos.peer.Endorsement;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.Transaction;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The policy of these tests wants one peer of either organisation. */
+class EndorseTest {
+    private final List<ChaincodeInterest> interests = new ArrayList<>();
+
+    @AutoClose
+    private final TestGateway gateway;
+
+    EndorseTest(@TempDir Path folder) throws IOException {
+        gateway = new TestGateway(folder);
+        gateway.plans = (channel, interest) -> {
+            interests.add(interest);
+            return Verdict.accepted(plan(Map.of("Org1MSP", 1, "Org2MSP", 1)));
+        };
+    }
+
+    /** A plan whose groups are the organisations of all peers there are. */
+    @SafeVarargs
+    private EndorsementDescriptor plan(Map<String, Integer>... layouts) {
+        EndorsementDescriptor.Builder plan = EndorsementDescriptor.newBuilder();
+        gateway.peers.forEach(peer -> {
+            GossipMessage.Builder alive = GossipMessage.newBuilder();
+            alive.getAliveMsgBuilder()
+                    .getMembershipBuilder()
+                    .setPkiId(peer.pkiId().bytes());
+            Peer.Builder member = Peer.newBuilder();
+            member.getMembershipInfoBuilder().setPayload(alive.build().toByteString());
+            String group = peer.organisation().name();
+            plan.putEndorsersByGroups(
+                    group,
+                    plan.getEndorsersByGroupsOrDefault(group, Peers.getDefaultInstance()).toBuilder()
+                            .addPeers(member)
+                            .build());
+        });
+        for (Map<String, Integer> layout : layouts) {
+            plan.addLayouts(Layout.newBuilder().putAllQuantitiesByGroup(layout));
+        }
+        return plan.build();
+    }
+
+    private static TestProposal proposal() {
+        TestProposal proposal = new TestProposal("a writer", "kvstore", List.of(ByteString.copyFromUtf8("put")));
+        proposal.channel.setChannelId(TestGateway.CHANNEL.name());
+        return proposal;
+    }
+
+    private Envelope endorse(TestProposal proposal, String... organisations) {
+        return gateway.client()
+                .endorse(EndorseRequest.newBuilder()
+                        .setProposedTransaction(proposal.signed())
+                        .addAllEndorsingOrganizations(List.of(organisations))
+                        .build())
+                .getPreparedTransaction();
+    }
+
+    private static ChaincodeActionPayload action(Envelope prepared) throws InvalidProtocolBufferException {
+        Payload payload = Payload.parseFrom(prepared.getPayload());
+        return ChaincodeActionPayload.parseFrom(
+                Transaction.parseFrom(payload.getData()).getActions(0).getPayload());
+    }
+
+    private static List<String> endorsers(Envelope prepared) throws InvalidProtocolBufferException {
+        return action(prepared).getAction().getEndorsementsList().stream()
+                .map(Endorsement::getEndorser)
+                .map(ByteString::toStringUtf8)
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void collectsWhatThePolicyWantsAndPreparesTheTransaction() throws Exception {
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        gateway.endorser(ORG2, 20, () -> success("done", "two"));
+        gateway.endorser(ORG2, 10, () -> success("done", "three"));
+        TestProposal proposal = proposal();
+
+        Envelope prepared = endorse(proposal);
+
+        assertThat(endorsers(prepared)).containsExactly("one", "two");
+        assertThat(gateway.asked).hasSize(2);
+        assertThat(interests)
+                .containsExactly(ChaincodeInterest.newBuilder()
+                        .addChaincodes(ChaincodeCall.newBuilder().setName("kvstore"))
+                        .build());
+        assertThat(action(prepared).getAction().getProposalResponsePayload())
+                .isEqualTo(success("done", "").getPayload());
+        assertThat(TransactionParser.id(prepared.toByteString()).toStringUtf8()).isEqualTo(proposal.channel.getTxId());
+    }
+
+    @Test
+    void keepsAPlanForTheNextTransactionsUntilABlockComes() throws Exception {
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        gateway.endorser(ORG2, 20, () -> success("done", "two"));
+
+        endorse(proposal());
+        endorse(proposal());
+        assertThat(interests).hasSize(1);
+        gateway.ledger.commit(2);
+        endorse(proposal());
+        assertThat(interests).hasSize(2);
+    }
+
+    @Test
+    void replacesEndorsersThatAreGoneOrFail() throws Exception {
+        gateway.lostEndorser(ORG1, 30);
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        gateway.endorser(ORG2, 30, () -> failure(500, "chaincode did not start", ""));
+        gateway.endorser(ORG2, 20, () -> success("done", "two"));
+
+        assertThat(endorsers(endorse(proposal()))).containsExactly("one", "two");
+    }
+
+    @Test
+    void takesAnotherCombinationWhenAGroupHasNoMore() throws Exception {
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        gateway.endorser(ORG2, 20, () -> success("another result", "two"));
+        gateway.endorser(ORG1, 10, () -> success("done", "three"));
+        gateway.plans =
+                (channel, interest) -> Verdict.accepted(plan(Map.of("Org1MSP", 1, "Org2MSP", 1), Map.of("Org1MSP", 2)));
+
+        assertThat(endorsers(endorse(proposal()))).containsExactly("one", "three");
+    }
+
+    @Test
+    void namesThoseWhoseResultsDiffer() throws Exception {
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        String other = gateway.endorser(ORG2, 20, () -> success("another result", "two"));
+
+        Refused refused = refused(() -> endorse(proposal()));
+
+        assertThat(refused.code()).isEqualTo(Code.ABORTED);
+        assertThat(refused.message())
+                .isEqualTo("failed to collect enough transaction endorsements, see attached details for more info");
+        assertThat(refused.details())
+                .containsExactly(ErrorDetail.newBuilder()
+                        .setAddress(other)
+                        .setMspId("Org2MSP")
+                        .setMessage("ProposalResponsePayloads do not match")
+                        .build());
+    }
+
+    @Test
+    void tellsWhatTheChaincodeHasAgainstIt() throws Exception {
+        String name = gateway.endorser(ORG1, 20, () -> failure(500, "the asset exists", "a result"));
+
+        Refused refused = refused(() -> endorse(proposal()));
+
+        assertThat(refused.code()).isEqualTo(Code.ABORTED);
+        assertThat(refused.message()).isEqualTo("failed to endorse transaction, see attached details for more info");
+        assertThat(refused.details())
+                .containsExactly(ErrorDetail.newBuilder()
+                        .setAddress(name)
+                        .setMspId("Org1MSP")
+                        .setMessage("chaincode response 500, the asset exists")
+                        .build());
+    }
+
+    @Test
+    void theClientMayNameTheOrganisations() throws Exception {
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        gateway.endorser(ORG2, 20, () -> success("done", "two"));
+
+        assertThat(endorsers(endorse(proposal(), "Org2MSP"))).containsExactly("two");
+        assertThat(interests).isEmpty();
+        Refused refused = refused(() -> endorse(proposal(), "Org2MSP", "Org3MSP"));
+        assertThat(refused.code()).isEqualTo(Code.UNAVAILABLE);
+        assertThat(refused.message()).isEqualTo("failed to find any endorsing peers for org(s): Org3MSP");
+    }
+
+    @Test
+    void transientDataGoesToMembersOfItsCollectionOnlyAndNotIntoTheTransaction() throws Exception {
+        ChaincodeCall call = ChaincodeCall.newBuilder()
+                .setName("kvstore")
+                .addCollectionNames("secrets")
+                .setNoPrivateReads(true)
+                .build();
+        ProposalResponse response = success("done", "one").toBuilder()
+                .setInterest(ChaincodeInterest.newBuilder().addChaincodes(call))
+                .build();
+        gateway.endorser(ORG1, 20, () -> response);
+        gateway.endorser(ORG2, 20, () -> success("done", "two"));
+
+        Envelope prepared = endorse(proposal().withTransientData());
+
+        assertThat(interests)
+                .containsExactly(ChaincodeInterest.newBuilder()
+                        .addChaincodes(call.toBuilder().setNoPrivateReads(false))
+                        .build());
+        assertThat(ChaincodeProposalPayload.parseFrom(action(prepared).getChaincodeProposalPayload())
+                        .getTransientMapMap())
+                .isEmpty();
+
+        gateway.plans = (channel, interest) -> interest.getChaincodes(0).getNoPrivateReads()
+                ? Verdict.accepted(plan(Map.of("Org1MSP", 1, "Org2MSP", 1)))
+                : Verdict.rejected("no-layout", "nobody of Org2MSP is in the collection");
+        gateway.ledger.commit(2);
+        Refused refused = refused(() -> endorse(proposal().withTransientData()));
+        assertThat(refused.code()).isEqualTo(Code.FAILED_PRECONDITION);
+        assertThat(refused.message()).contains("not in the distribution policy").contains("[secrets]");
+    }
+
+    @Test
+    void transientDataStaysInItsOwnOrganisationIfThatHasNoEndorser() throws Exception {
+        gateway.endorser(ORG2, 20, () -> success("done", "two"));
+
+        Refused refused = refused(() -> endorse(proposal().withTransientData()));
+
+        assertThat(refused.code()).isEqualTo(Code.FAILED_PRECONDITION);
+        assertThat(refused.message()).contains("retry specifying endorsing organization(s) to protect transient data");
+        assertThat(gateway.asked).isEmpty();
+    }
+
+    @Test
+    void withoutAnEndorserOfItsOwnOrganisationAnyOfThePlanDoes() throws Exception {
+        gateway.endorser(ORG2, 20, () -> success("done", "two"));
+        gateway.plans = (channel, interest) -> Verdict.accepted(plan(Map.of("Org2MSP", 1)));
+
+        assertThat(endorsers(endorse(proposal()))).containsExactly("two");
+    }
+}

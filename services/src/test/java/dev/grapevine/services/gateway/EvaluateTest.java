@@ -1,0 +1,216 @@
+package dev.grapevine.services.gateway;
+
+import static dev.grapevine.services.gateway.TestGateway.ORG1;
+import static dev.grapevine.services.gateway.TestGateway.ORG2;
+import static dev.grapevine.services.gateway.TestGateway.failure;
+import static dev.grapevine.services.gateway.TestGateway.refused;
+import static dev.grapevine.services.gateway.TestGateway.success;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.services.TestProposal;
+import dev.grapevine.services.gateway.TestGateway.Refused;
+import io.grpc.Status;
+import io.grpc.Status.Code;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.hyperledger.fabric.protos.common.BlockchainInfo;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
+import org.hyperledger.fabric.protos.peer.Response;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EvaluateTest {
+    @AutoClose
+    private final TestGateway gateway;
+
+    EvaluateTest(@TempDir Path folder) throws IOException {
+        gateway = new TestGateway(folder);
+    }
+
+    private static TestProposal proposal(String chaincode, String... arguments) {
+        TestProposal proposal = new TestProposal(
+                "a writer",
+                chaincode,
+                List.of(arguments).stream().map(ByteString::copyFromUtf8).toList());
+        proposal.channel.setChannelId(TestGateway.CHANNEL.name());
+        return proposal;
+    }
+
+    private Response evaluate(TestProposal proposal, String... organisations) {
+        return gateway.client()
+                .evaluate(EvaluateRequest.newBuilder()
+                        .setProposedTransaction(proposal.signed())
+                        .addAllTargetOrganizations(List.of(organisations))
+                        .build())
+                .getResult();
+    }
+
+    @Test
+    void asksItsOwnOrganisationFirstAndThereTheHighestPeer() throws Exception {
+        gateway.endorser(ORG2, 30, () -> success("other", ""));
+        gateway.endorser(ORG1, 10, () -> success("lower", ""));
+        gateway.endorser(ORG1, 20, () -> success("higher", ""));
+
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("higher");
+        assertThat(evaluate(proposal("kvstore"), "Org2MSP").getPayload().toStringUtf8())
+                .isEqualTo("other");
+    }
+
+    @Test
+    void asksTheNextPeerWhenOneIsGoneOrCannotRunTheChaincode() throws Exception {
+        gateway.lostEndorser(ORG1, 30);
+        gateway.endorser(ORG1, 20, () -> failure(500, "chaincode did not start", ""));
+        gateway.endorser(ORG2, 10, () -> success("answer", ""));
+
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("answer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "endorse requests are blocked while ledgers are being rebuilt",
+                "too many requests for /protos.Endorser, exceeding concurrency limit (2500)",
+                "error validating proposal: access denied: channel [recorded] creator org unknown, creator is"
+                        + " malformed",
+                "request unauthorized due to incorrect timestamp 2026-01-01, peer time 2025-01-01",
+            })
+    void asksTheNextPeerWhenOneRefusesForReasonsOfItsOwn(String reason) throws Exception {
+        gateway.endorser(ORG1, 20, () -> {
+            throw Status.UNKNOWN.withDescription(reason).asRuntimeException();
+        });
+        gateway.endorser(ORG1, 10, () -> success("answer", ""));
+
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("answer");
+    }
+
+    @Test
+    void readsNoAnswerThatIsMadeToFillItsMemory() throws Exception {
+        UnknownFieldSet.Field.Builder many = UnknownFieldSet.Field.newBuilder();
+        LongStream.range(0, 100_000).forEach(many::addVarint);
+        UnknownFieldSet unknown =
+                UnknownFieldSet.newBuilder().addField(100, many.build()).build();
+        gateway.endorser(
+                ORG1,
+                20,
+                () -> success("too much", "").toBuilder()
+                        .setUnknownFields(unknown)
+                        .build());
+        gateway.endorser(ORG1, 10, () -> success("answer", ""));
+
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("answer");
+    }
+
+    @Test
+    void whatAChaincodeOrThePeersChecksSayIsFinal() throws Exception {
+        String name = gateway.endorser(ORG1, 20, () -> failure(500, "no such asset", "a result"));
+        gateway.endorser(ORG1, 10, () -> success("answer", ""));
+
+        Refused byChaincode = refused(() -> evaluate(proposal("kvstore")));
+
+        assertThat(byChaincode.code()).isEqualTo(Code.UNKNOWN);
+        assertThat(byChaincode.message())
+                .isEqualTo("evaluate call to endorser returned error: chaincode response 500, no such asset");
+        assertThat(byChaincode.details())
+                .containsExactly(ErrorDetail.newBuilder()
+                        .setAddress(name)
+                        .setMspId("Org1MSP")
+                        .setMessage("chaincode response 500, no such asset")
+                        .build());
+
+        gateway.endorser(ORG1, 30, () -> {
+            throw Status.UNKNOWN.withDescription("duplicate transaction found").asRuntimeException();
+        });
+        assertThat(refused(() -> evaluate(proposal("kvstore"))).code()).isEqualTo(Code.FAILED_PRECONDITION);
+    }
+
+    @Test
+    void namesAllWhoFailedIfNobodyAnswers() throws Exception {
+        String gone = gateway.lostEndorser(ORG1, 30);
+        String broken = gateway.endorser(ORG2, 10, () -> failure(500, "chaincode did not start", ""));
+
+        Refused refused = refused(() -> evaluate(proposal("kvstore")));
+
+        assertThat(refused.code()).isEqualTo(Code.ABORTED);
+        assertThat(refused.message()).isEqualTo("failed to evaluate transaction, see attached details for more info");
+        assertThat(refused.details()).extracting(ErrorDetail::getAddress).containsExactly(gone, broken);
+    }
+
+    @Test
+    void transientDataStaysInItsOwnOrganisationUnlessTheClientNamesOthers() throws Exception {
+        gateway.endorser(ORG2, 30, () -> success("other", ""));
+
+        Refused refused = refused(() -> evaluate(proposal("kvstore").withTransientData()));
+
+        assertThat(refused.code()).isEqualTo(Code.FAILED_PRECONDITION);
+        assertThat(refused.message()).contains("retry specifying target organization(s) to protect transient data");
+        assertThat(gateway.asked).isEmpty();
+        assertThat(evaluate(proposal("kvstore").withTransientData(), "Org2MSP")
+                        .getPayload()
+                        .toStringUtf8())
+                .isEqualTo("other");
+    }
+
+    /** The key m0055 has been written in blocks 50 and 52. */
+    @Test
+    void givesAnEndorserThatIsBehindAMomentToCommitWhatTheClientMayHaveSeenHere() throws Exception {
+        gateway.ledger.commit(55);
+        gateway.endorser(
+                ORG1,
+                20,
+                () -> gateway.asked.size() < 3
+                        ? success("old", "", changes().read("m0055", Height.ofBlock(50)))
+                        : success("new", "", changes().read("m0055", Height.ofBlock(52))));
+
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("new");
+        assertThat(gateway.asked).hasSize(3);
+    }
+
+    @Test
+    void takesAnAnswerThatStaysOldOrIsAheadOfThisNode() throws Exception {
+        gateway.ledger.commit(55);
+        gateway.endorser(ORG1, 20, () -> success("old", "", changes().read("m0055", null)));
+        gateway.endorser(ORG2, 20, () -> success("ahead", "", changes().read("m0055", Height.ofBlock(60))));
+
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("old");
+        gateway.asked.clear();
+        assertThat(evaluate(proposal("kvstore"), "Org2MSP").getPayload().toStringUtf8())
+                .isEqualTo("ahead");
+        assertThat(gateway.asked).hasSize(1);
+    }
+
+    private static ChaincodeChanges changes() {
+        return ChaincodeChanges.of("kvstore");
+    }
+
+    @Test
+    void answersForItsOwnChaincodesItself() throws Exception {
+        Response info = evaluate(proposal("qscc", "GetChainInfo", TestGateway.CHANNEL.name()));
+
+        assertThat(BlockchainInfo.parseFrom(info.getPayload()).getHeight()).isEqualTo(1);
+    }
+
+    @Test
+    void bothersNobodyWithWhatIsNoProposalOfAWriter() throws Exception {
+        gateway.endorser(ORG1, 30, () -> success("answer", ""));
+
+        assertThat(refused(() -> evaluate(proposal(""))).code()).isEqualTo(Code.INVALID_ARGUMENT);
+        TestProposal elsewhere = proposal("kvstore");
+        elsewhere.channel.setChannelId("elsewhere");
+        assertThat(refused(() -> evaluate(elsewhere)).code()).isEqualTo(Code.UNAVAILABLE);
+        assertThat(refused(() -> evaluate(proposal("unknown"))).message())
+                .isEqualTo("no peers available to evaluate chaincode unknown in channel " + TestGateway.CHANNEL);
+        gateway.ledger.stranger = "a writer";
+        assertThat(refused(() -> evaluate(proposal("kvstore"))).message()).contains("access denied");
+        assertThat(gateway.asked).isEmpty();
+    }
+}

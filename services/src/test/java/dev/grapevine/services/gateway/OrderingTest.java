@@ -1,0 +1,202 @@
+package dev.grapevine.services.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.services.Loopback;
+import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Status;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
+import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class OrderingTest {
+    private static final Envelope TRANSACTION = Envelope.newBuilder()
+            .setPayload(ByteString.copyFromUtf8("a transaction"))
+            .build();
+    private static final String KNOWN = "failed to submit request: request already exists";
+
+    private final NodeResources resources = NodeResources.create(1, 1);
+    private final Connections connections = new Connections(
+            resources.network(),
+            resources.services(),
+            new Connections.Tls(false, Optional.empty()),
+            Duration.ofSeconds(5));
+    private final List<Loopback> servers = new ArrayList<>();
+    private final List<Envelope> received = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        connections.close();
+        servers.forEach(Loopback::close);
+        resources.close();
+    }
+
+    /** An ordering node that gives everybody the same answer, or none. */
+    private final class Orderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase {
+        private final Status status;
+        private final String info;
+
+        Orderer(Status status, String info) {
+            this.status = status;
+            this.info = info;
+        }
+
+        @Override
+        public StreamObserver<Envelope> broadcast(StreamObserver<BroadcastResponse> client) {
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(Envelope envelope) {
+                    synchronized (received) {
+                        received.add(envelope);
+                    }
+                    if (status != Status.UNKNOWN) {
+                        client.onNext(BroadcastResponse.newBuilder()
+                                .setStatus(status)
+                                .setInfo(info)
+                                .build());
+                    }
+                }
+
+                @Override
+                public void onError(Throwable failure) {
+                    // The gateway has given up.
+                }
+
+                @Override
+                public void onCompleted() {
+                    if (status != Status.UNKNOWN) {
+                        client.onCompleted();
+                    }
+                }
+            };
+        }
+    }
+
+    private RemoteNode node(String address) {
+        return new RemoteNode(address, address, new MspId("OrdererMSP"), List.of());
+    }
+
+    private RemoteNode orderer(Status status, String info) throws IOException {
+        Loopback server = new Loopback(new Orderer(status, info));
+        servers.add(server);
+        return node(server.address());
+    }
+
+    private RemoteNode stopped() throws IOException {
+        RemoteNode node = orderer(Status.SUCCESS, "");
+        servers.remove(servers.size() - 1).close();
+        return node;
+    }
+
+    private CompletableFuture<SubmitResponse> order(boolean needsQuorum, RemoteNode... nodes) {
+        RecentFailures failures = new RecentFailures();
+        return new Ordering(
+                        new Broadcast(
+                                new RemoteCalls(connections, failures, ComingAnswers.ofProcess()),
+                                Duration.ofMinutes(1)),
+                        failures)
+                .order(new OrderingService(List.of(nodes), needsQuorum), TRANSACTION);
+    }
+
+    private static void assertFails(CompletableFuture<?> answer, Code code, String text, RemoteNode... named) {
+        assertThatThrownBy(answer::join)
+                .isInstanceOf(CompletionException.class)
+                .cause()
+                .isInstanceOfSatisfying(StatusRuntimeException.class, refusal -> {
+                    assertThat(refusal.getStatus().getCode()).isEqualTo(code);
+                    assertThat(refusal.getStatus().getDescription()).contains(text);
+                    assertThat(TestGateway.details(refusal))
+                            .extracting(ErrorDetail::getAddress)
+                            .containsExactlyInAnyOrderElementsOf(Arrays.stream(named)
+                                    .map(RemoteNode::address)
+                                    .toList());
+                });
+    }
+
+    @Test
+    void oneNodeThatTakesItIsEnoughWhateverIsWrongWithTheOthers() throws Exception {
+        RemoteNode busy = orderer(Status.SERVICE_UNAVAILABLE, "no Raft leader");
+        RemoteNode good = orderer(Status.SUCCESS, "");
+
+        assertThat(order(false, stopped(), busy, node("nonsense"), good).join())
+                .isEqualTo(SubmitResponse.getDefaultInstance());
+        assertThat(received).contains(TRANSACTION);
+    }
+
+    @Test
+    void whatOneNodeRefusesGoesToNoOther() throws Exception {
+        RemoteNode one = orderer(Status.FORBIDDEN, "not a writer");
+        RemoteNode other = orderer(Status.FORBIDDEN, "not a writer");
+
+        assertFails(order(false, one, other), Code.ABORTED, "status=FORBIDDEN, info=not a writer");
+        assertThat(received).hasSize(1);
+    }
+
+    @Test
+    void sayWhatEachNodeHasSaidIfNoneTakesIt() throws Exception {
+        RemoteNode busy = orderer(Status.SERVICE_UNAVAILABLE, "no Raft leader");
+        RemoteNode stopped = stopped();
+
+        assertFails(
+                order(false, busy, stopped),
+                Code.UNAVAILABLE,
+                "no orderers could successfully process transaction",
+                busy,
+                stopped);
+    }
+
+    @Test
+    void aServiceThatExpectsLiarsNeedsAQuorumAndAllGetIt() throws Exception {
+        RemoteNode one = orderer(Status.SUCCESS, "");
+        RemoteNode two = orderer(Status.SERVICE_UNAVAILABLE, KNOWN);
+        RemoteNode three = orderer(Status.SUCCESS, "");
+
+        assertThat(order(true, one, two, three, stopped()).join()).isEqualTo(SubmitResponse.getDefaultInstance());
+        assertThat(received).hasSize(3);
+    }
+
+    @Test
+    void aServiceThatExpectsLiarsFailsWithoutAQuorum() throws Exception {
+        RemoteNode one = orderer(Status.SUCCESS, "");
+        RemoteNode two = orderer(Status.SUCCESS, "");
+        RemoteNode three = orderer(Status.FORBIDDEN, "not a writer");
+        RemoteNode stopped = stopped();
+
+        assertFails(order(true, one, two, three, stopped), Code.UNAVAILABLE, "quorum", three, stopped);
+    }
+
+    @Test
+    void anOrderingNodeThatHangsCostsOneCallItsPatienceAndTheNextOnesNothing() throws Exception {
+        RemoteNode frozen = orderer(Status.UNKNOWN, "");
+        RemoteNode good = orderer(Status.SUCCESS, "");
+        RecentFailures failures = new RecentFailures();
+        RemoteCalls calls = new RemoteCalls(connections, failures, ComingAnswers.ofProcess());
+
+        Broadcast.Outcome outcome = new Broadcast(calls, Duration.ofMillis(300))
+                .send(frozen, TRANSACTION)
+                .join();
+        List<RemoteNode> order = failures.last(List.of(frozen, good), node -> node);
+
+        assertThat(outcome.accepted()).isFalse();
+        assertThat(outcome.detail().getMessage()).contains("DEADLINE_EXCEEDED");
+        assertThat(order).containsExactly(good, frozen);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.grapevine.services.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.services.Loopback;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class RemoteCallsTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    @AutoClose
+    private final NodeResources resources = NodeResources.create(1, 1);
+
+    @AutoClose
+    private final Connections connections = new Connections(
+            resources.network(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
+
+    private final RemoteCalls calls = new RemoteCalls(connections, new RecentFailures(), new ComingAnswers(1 << 20));
+
+    private CompletableFuture<ProposalResponse> ask(Loopback endorser) {
+        RemoteNode node = new RemoteNode(endorser.address(), "peer0", TestGateway.ORG1, List.of());
+        return calls.ask(node, EndorserGrpc.getProcessProposalMethod(), SignedProposal.getDefaultInstance(), PATIENCE);
+    }
+
+    private static Loopback endorser(int bytes) throws IOException {
+        return new Loopback(new EndorserGrpc.EndorserImplBase() {
+            @Override
+            public void processProposal(SignedProposal proposal, StreamObserver<ProposalResponse> client) {
+                client.onNext(ProposalResponse.newBuilder()
+                        .setPayload(ByteString.copyFrom(new byte[bytes]))
+                        .build());
+                client.onCompleted();
+            }
+        });
+    }
+
+    @Test
+    void givesUpAnAnswerForWhichThereIsNoRoomAndTakesOthers() throws Exception {
+        try (Loopback greedy = endorser(4 << 20);
+                Loopback modest = endorser(1 << 19)) {
+            assertThat(ask(greedy))
+                    .failsWithin(PATIENCE)
+                    .withThrowableThat()
+                    .withMessageContaining("there is no room for its answer");
+            for (int time = 0; time < 4; time++) {
+                assertThat(ask(modest)).succeedsWithin(PATIENCE);
+            }
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package dev.grapevine.services.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.crypto.ModelledCrypto;
+import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.Loopback;
+import dev.grapevine.services.MemoryChain;
+import dev.grapevine.services.MemoryChannels;
+import dev.grapevine.services.endorser.EndorserService;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
+import org.hyperledger.fabric.protos.gossip.Chaincode;
+import org.hyperledger.fabric.protos.peer.ChaincodeAction;
+import org.hyperledger.fabric.protos.peer.Endorsement;
+import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
+import org.hyperledger.fabric.protos.peer.Response;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
+
+/** The gateway of a peer of Org1 in a recorded channel, with endorsers that a test scripts, and a client. */
+final class TestGateway implements AutoCloseable {
+    static final ChannelId CHANNEL = RecordedChain.CHANNEL;
+    static final MspId ORG1 = new MspId("Org1MSP");
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final MspId ORG2 = new MspId("Org2MSP");
+
+    final RecordedLedger ledger;
+    final List<ChannelPeer> peers = new CopyOnWriteArrayList<>();
+    /** The endorsers that were asked, in order. */
+    final List<String> asked = new CopyOnWriteArrayList<>();
+
+    volatile PlanSource plans = (channel, interest) -> Verdict.rejected("no-plan", "the test has made none");
+
+    private final NodeResources resources = NodeResources.create(1, 1);
+    private final Connections connections = new Connections(
+            resources.network(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
+    private final List<Loopback> endorsers = new ArrayList<>();
+    private final Loopback loopback;
+
+    TestGateway(Path folder) throws IOException {
+        ledger = new RecordedLedger(folder);
+        MemoryChannels channels = new MemoryChannels(new MemoryChain(CHANNEL.name(), RecordedLedger.BLOCKS.get(0)));
+        loopback = new Loopback(new GatewayService(
+                new GatewayPorts(
+                        ledger,
+                        channel -> CompletableFuture.completedFuture(List.copyOf(peers)),
+                        (channel, interest) -> plans.plan(channel, interest),
+                        connections,
+                        new EndorserService(channels, channels, ModelledCrypto.identity(ORG1, "self")),
+                        ORG1,
+                        "self:7051",
+                        resources.services(),
+                        Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)),
+                new GatewayTimeouts(PATIENCE, PATIENCE),
+                List.of()));
+    }
+
+    GatewayGrpc.GatewayBlockingStub client() {
+        return GatewayGrpc.newBlockingStub(loopback.channel());
+    }
+
+    GatewayGrpc.GatewayStub listener() {
+        return GatewayGrpc.newStub(loopback.channel());
+    }
+
+    /**
+     * Adds a peer that runs kvstore.
+     *
+     * @param answer to any proposal; one that throws refuses it
+     * @return its name, as the gateway tells clients of it
+     */
+    String endorser(MspId organisation, long height, Supplier<ProposalResponse> answer) throws IOException {
+        AtomicReference<String> name = new AtomicReference<>();
+        Loopback server = new Loopback(new EndorserGrpc.EndorserImplBase() {
+            @Override
+            public void processProposal(SignedProposal proposal, StreamObserver<ProposalResponse> client) {
+                asked.add(name.get());
+                try {
+                    client.onNext(answer.get());
+                    client.onCompleted();
+                } catch (StatusRuntimeException refusal) {
+                    client.onError(refusal);
+                }
+            }
+        });
+        endorsers.add(server);
+        name.set(server.address());
+        addPeer(server.address(), organisation, height, "kvstore");
+        return server.address();
+    }
+
+    /** Adds a peer that nobody reaches. */
+    String lostEndorser(MspId organisation, long height) throws IOException {
+        String name = endorser(organisation, height, ProposalResponse::getDefaultInstance);
+        endorsers.remove(endorsers.size() - 1).close();
+        return name;
+    }
+
+    void addPeer(String address, MspId organisation, long height, String chaincode) {
+        NetworkMember member = new NetworkMember(pkiId(address), address, "", ByteString.EMPTY, 0);
+        peers.add(new ChannelPeer(
+                member,
+                organisation,
+                height,
+                0,
+                List.of(Chaincode.newBuilder().setName(chaincode).build())));
+    }
+
+    static PkiId pkiId(String name) {
+        return new PkiId(ByteString.copyFromUtf8(name));
+    }
+
+    /** The response of a chaincode that has returned this, endorsed by somebody. */
+    static ProposalResponse success(String result, String endorser) {
+        return success(result, endorser, ChaincodeChanges.of("kvstore"));
+    }
+
+    /** The same of a chaincode that has read and written. */
+    static ProposalResponse success(String result, String endorser, ChaincodeChanges changes) {
+        Response response = Response.newBuilder()
+                .setStatus(200)
+                .setPayload(ByteString.copyFromUtf8(result))
+                .build();
+        return ProposalResponse.newBuilder()
+                .setResponse(response.toBuilder().setPayload(ByteString.copyFromUtf8("beside the point")))
+                .setPayload(ProposalResponsePayload.newBuilder()
+                        .setExtension(ChaincodeAction.newBuilder()
+                                .setResponse(response)
+                                .setResults(ChaincodeChanges.together(changes).toByteString())
+                                .build()
+                                .toByteString())
+                        .build()
+                        .toByteString())
+                .setEndorsement(Endorsement.newBuilder().setEndorser(ByteString.copyFromUtf8(endorser)))
+                .build();
+    }
+
+    /** A failure of the peer, or of a chaincode if there is a result. */
+    static ProposalResponse failure(int status, String message, String result) {
+        return ProposalResponse.newBuilder()
+                .setResponse(Response.newBuilder().setStatus(status).setMessage(message))
+                .setPayload(ByteString.copyFromUtf8(result))
+                .build();
+    }
+
+    /** Expects a call to be refused. */
+    static Refused refused(ThrowingCallable call) {
+        StatusRuntimeException refusal = catchThrowableOfType(StatusRuntimeException.class, call);
+        assertThat(refusal).as("the refusal").isNotNull();
+        return new Refused(
+                refusal.getStatus().getCode(),
+                String.valueOf(refusal.getStatus().getDescription()),
+                details(refusal));
+    }
+
+    /** An error as the client libraries show it. */
+    record Refused(Status.Code code, String message, List<ErrorDetail> details) {}
+
+    static List<ErrorDetail> details(Throwable refusal) {
+        com.google.rpc.Status status = StatusProto.fromThrowable(refusal);
+        return status == null
+                ? List.of()
+                : status.getDetailsList().stream().map(TestGateway::unpack).toList();
+    }
+
+    private static ErrorDetail unpack(Any packed) {
+        try {
+            return packed.unpack(ErrorDetail.class);
+        } catch (InvalidProtocolBufferException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        loopback.close();
+        connections.close();
+        endorsers.forEach(Loopback::close);
+        resources.close();
+        ledger.close();
+    }
+}
