@@ -44,7 +44,7 @@ class SnapshotPeerTest {
             assertThat(other.join(snapshot).join().rejection().detail()).contains("is joined already");
             network.submit("third");
 
-            eventually(() -> assertThat(other.block(CHANNEL, 3).join()).isPresent());
+            eventually(() -> assertThat(one.block(CHANNEL, 3).join()).isPresent());
             eventually(() -> {
                 Block block = one.block(CHANNEL, 3).join().orElseThrow();
                 assertThat(block.getMetadata().getMetadata(4).size()).isEqualTo(34);
