@@ -39,7 +39,7 @@ public final class ClusterCommand {
                             arity = "1..*",
                             paramLabel = "HOST",
                             description =
-                                    "The name or address of each member's host, or any name that tells them apart.")
+                                    "The name of each member, by which others dial it. NAME=ADDRESS,... adds IP addresses and host names that they may dial as well.")
                     List<String> hosts,
             @Option(
                             names = "--output",
@@ -51,10 +51,11 @@ public final class ClusterCommand {
             throw new CommandFailure(directory + " is there already; give another --output");
         }
         output.during(() -> "making keys and certificates", () -> write(hosts, directory));
+        List<String> names = hosts.stream().map(host -> host.split("=", 2)[0]).toList();
         ObjectNode json = Json.object();
-        hosts.forEach(host -> json.withArray("members")
-                .add(directory.resolve("peers").resolve(host).toString()));
-        output.print(json, directory + " has the certificates of " + String.join(", ", hosts));
+        names.forEach(name -> json.withArray("members")
+                .add(directory.resolve("peers").resolve(name).toString()));
+        output.print(json, directory + " has the certificates of " + String.join(", ", names));
     }
 
     private static void write(List<String> hosts, Path directory) {

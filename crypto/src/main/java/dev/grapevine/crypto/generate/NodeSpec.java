@@ -1,5 +1,6 @@
 package dev.grapevine.crypto.generate;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -14,12 +15,32 @@ public record NodeSpec(String commonName, List<String> alternativeNames) {
     private static final Pattern OF_ONE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}");
 
     private static final Pattern IN_A_CERTIFICATE = Pattern.compile("[!-~]{1,253}");
+    private static final Pattern WITH_PORT = Pattern.compile("([^:]*|\\[.*]):\\d+");
 
     /** @throws IllegalArgumentException if a name cannot be one */
     public NodeSpec {
         alternativeNames = List.copyOf(alternativeNames);
         demandName(commonName);
         alternativeNames.forEach(NodeSpec::demandAlternative);
+    }
+
+    /**
+     * Reads {@code NAME} or {@code NAME=ADDRESS,…}.
+     *
+     * @throws IllegalArgumentException if the name or an address cannot be in a certificate
+     */
+    static NodeSpec ofMember(String member) {
+        String[] parts = member.split("=", 2);
+        List<String> names = new ArrayList<>(List.of(parts[0], "localhost"));
+        if (parts.length == 2) {
+            names.addAll(List.of(parts[1].split(",", -1)));
+        }
+        for (String name : names) {
+            if (WITH_PORT.matcher(name).matches()) {
+                throw new IllegalArgumentException("'" + name + "' cannot be in a certificate; give the address without a port");
+            }
+        }
+        return new NodeSpec(parts[0], names.stream().distinct().toList());
     }
 
     /**

@@ -74,7 +74,7 @@ public record OrganisationSpec(
     /**
      * The members of a cluster without a ledger.
      *
-     * @param hosts their names, by which the folder of each is called and clients can dial it
+     * @param hosts each {@code NAME} or {@code NAME=ADDRESS,…}: the name of its folder, and what else others may dial it by
      */
     public static OrganisationSpec members(List<String> hosts) {
         return new OrganisationSpec(
@@ -84,9 +84,7 @@ public record OrganisationSpec(
                 true,
                 "ca.cluster",
                 SubjectTemplate.defaults(),
-                hosts.stream()
-                        .map(host -> new NodeSpec(host, List.of(host, "localhost")))
-                        .toList(),
+                hosts.stream().map(NodeSpec::ofMember).toList(),
                 0);
     }
 
