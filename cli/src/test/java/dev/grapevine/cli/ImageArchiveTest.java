@@ -24,10 +24,15 @@ class ImageArchiveTest {
         Files.writeString(folder.resolve("index.json"), "{\"manifests\":[%s]}".formatted(descriptor(manifest)));
         Files.writeString(
                 Files.createDirectories(folder.resolve("blobs/sha256")).resolve(manifest),
-                "{\"config\":%s,\"layers\":[%s,%s]}".formatted(descriptor(config), descriptor(lower), descriptor(upper)));
+                "{\"config\":%s,\"layers\":[%s,%s]}"
+                        .formatted(descriptor(config), descriptor(lower), descriptor(upper)));
         run("tar", "-cf", "image.tar", "index.json", "blobs/sha256/" + manifest);
 
-        run("bash", Path.of("../config/image/add-docker-manifest").toAbsolutePath().toString(), "image.tar", "grapevine:1");
+        run(
+                "bash",
+                Path.of("../config/image/add-docker-manifest").toAbsolutePath().toString(),
+                "image.tar",
+                "grapevine:1");
 
         assertThat(run("tar", "-tf", "image.tar").lines()).contains("index.json", "manifest.json");
         assertThat(run("tar", "-xOf", "image.tar", "manifest.json"))
@@ -41,7 +46,10 @@ class ImageArchiveTest {
     }
 
     private String run(String... command) throws Exception {
-        Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isZero();
         return said;

@@ -39,13 +39,22 @@ class ClusterInitTest {
     }
 
     private CommandRun init(String one, String other) {
-        return CommandRun.of("cluster", "init", one, other, "--output", folder.resolve("cluster").toString());
+        return CommandRun.of(
+                "cluster",
+                "init",
+                one,
+                other,
+                "--output",
+                folder.resolve("cluster").toString());
     }
 
     private List<Object> addressesOf(String member) throws Exception {
         try (InputStream file = Files.newInputStream(folder.resolve("cluster/peers/" + member + "/tls/server.crt"))) {
-            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(file);
-            return certificate.getSubjectAlternativeNames().stream().<Object>map(name -> name.get(1)).toList();
+            X509Certificate certificate =
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(file);
+            return certificate.getSubjectAlternativeNames().stream()
+                    .<Object>map(name -> name.get(1))
+                    .toList();
         }
     }
 }

@@ -37,7 +37,8 @@ public record NodeSpec(String commonName, List<String> alternativeNames) {
         }
         for (String name : names) {
             if (WITH_PORT.matcher(name).matches()) {
-                throw new IllegalArgumentException("'" + name + "' cannot be in a certificate; give the address without a port");
+                throw new IllegalArgumentException(
+                        "'" + name + "' cannot be in a certificate; give the address without a port");
             }
         }
         return new NodeSpec(parts[0], names.stream().distinct().toList());

@@ -70,13 +70,14 @@ final class ChainBuilder {
         }
         if (fork == shorter) {
             return one.get(0) + " has two chains, since the MSP has " + one.get(fork - 1)
-                    + " as a root and as an intermediate certificate; take it out of the roots";
+                    + " as a root and as an intermediate certificate; take it out of the roots (cacerts)";
         }
         boolean inOrder = one.get(fork).notBefore().isBefore(other.get(fork).notBefore());
         Certificate older = (inOrder ? one : other).get(fork);
         Certificate newer = (inOrder ? other : one).get(fork);
         return one.get(0) + " has two chains, over " + older + " and over " + newer + ", and an MSP may give it only"
-                + " one; take the certificate of the latter out of the MSP until the former expires at "
+                + " one; take the certificate of the latter out of the MSP (cacerts or intermediatecerts) until the former"
+                + " expires at "
                 + older.notAfter();
     }
 

@@ -6,12 +6,14 @@ import dev.grapevine.crypto.pem.PemFault;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.RefusedException;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.msp.FabricCryptoConfig;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
@@ -62,6 +64,33 @@ public final class MspDirectory {
             new MspYaml(directory, text(yaml)).addTo(config);
         }
         return config.build();
+    }
+
+    /** Adds what to change in {@code config.yaml} to the refusal of a member whose units are bound to another authority. */
+    static Rejection withRemedy(Rejection refusal, Path directory, ByteString memberPem) {
+        if (!Set.of("wrong-certifiers", "wrong-units").contains(refusal.reason())) {
+            return refusal;
+        }
+        String issuer = Verdict.of(() -> fileOfIssuer(directory, Certificate.ofPem(memberPem)))
+                .accepted()
+                .orElse("the issuer's file");
+        return new Rejection(
+                refusal.reason(),
+                refusal.detail() + "; in " + directory.resolve("config.yaml") + " the unit's Certificate must be "
+                        + issuer);
+    }
+
+    private static String fileOfIssuer(Path directory, Certificate member) throws RefusedException {
+        for (String folder : List.of("intermediatecerts", "cacerts")) {
+            for (Path file : files(directory.resolve(folder))) {
+                ByteString text = text(file);
+                if (Pem.first(text).isPresent()
+                        && Certificate.ofPem(text).subject().equals(member.issuer())) {
+                    return folder + "/" + file.getFileName();
+                }
+            }
+        }
+        throw new RefusedException("unknown-authority", "no file has the issuer of " + member);
     }
 
     private static String withoutRoots(Path directory) {

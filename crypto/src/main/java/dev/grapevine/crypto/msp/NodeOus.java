@@ -74,7 +74,9 @@ record NodeOus(boolean enforced, Map<NodeRole, OrganizationalUnit> units) {
             }
             ByteString certifiers = unit.get().certifiers();
             if (!certifiers.isEmpty() && !certifiers.equals(own.certifiers())) {
-                throw new RefusedException("wrong-certifiers", "another CA may certify the unit " + own.name());
+                throw new RefusedException(
+                        "wrong-certifiers",
+                        "the MSP gives the unit " + own.name() + " to another authority than the certificate's issuer");
             }
             roles++;
         }

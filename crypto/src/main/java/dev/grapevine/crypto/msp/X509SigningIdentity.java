@@ -47,7 +47,12 @@ public final class X509SigningIdentity implements SigningIdentity {
         Verdict<ByteString> certificate = Verdict.of(() -> signCert(directory));
         return certificate.then(pem -> Verdict.of(
                         () -> KeyFile.find(directory.resolve(MspDirectory.KEYSTORE), publicKey(pem)))
-                .then(key -> of(msp, pem, key, provider)));
+                .then(key -> {
+                    Verdict<X509SigningIdentity> member = of(msp, pem, key, provider);
+                    return member.isAccepted()
+                            ? member
+                            : Verdict.rejected(MspDirectory.withRemedy(member.rejection(), directory, pem));
+                }));
     }
 
     /**

@@ -68,7 +68,8 @@ class ChainBuilderTest {
         Certificate leaf = leaf("CN=middle", middleKey);
         assertThat(refusal(chains, leaf)).isEqualTo("ambiguous-chain");
         assertThatThrownBy(() -> chains.onlyChain(leaf))
-                .hasMessageContainingAll(leaf.toString(), one.toString(), other.toString(), "take the certificate");
+                .hasMessageContainingAll(
+                        leaf.toString(), one.toString(), other.toString(), "take the certificate", "cacerts");
     }
 
     @Test

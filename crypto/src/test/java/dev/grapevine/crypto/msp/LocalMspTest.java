@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.generate.CertificateAuthority;
+import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
@@ -158,6 +160,27 @@ class LocalMspTest {
         assertThat(load(msp).rejection().reason()).isEqualTo("unreadable-msp");
         Files.writeString(yaml, "a: [");
         assertThat(load(msp).rejection().reason()).isEqualTo("malformed-msp");
+    }
+
+    @Test
+    void aUnitThatIsBoundToTheRootNamesTheIntermediateThatItShouldBeBoundTo() throws IOException {
+        OrganisationMaterial material = organisation();
+        Path msp = peerMsp(material);
+        CertificateAuthority issuer = material.authority().intermediate("org1.test", "ica.org1.test");
+        IssuedCertificate peer = issuer.issueIdentity("peer0.org1.test", NodeRole.PEER);
+        Files.write(
+                Files.createDirectories(msp.resolve("intermediatecerts")).resolve("ica.pem"),
+                issuer.own().pem().toByteArray());
+        Files.write(
+                msp.resolve("signcerts/peer0.org1.test-cert.pem"), peer.pem().toByteArray());
+        Files.write(msp.resolve("keystore/priv_sk"), peer.keyPem().toByteArray());
+        Path yaml = msp.resolve("config.yaml");
+
+        assertThat(refusal(msp)).endsWith("in " + yaml + " the unit's Certificate must be intermediatecerts/ica.pem");
+
+        Files.writeString(
+                yaml, Files.readString(yaml).replace("cacerts/ca.org1.test-cert.pem", "intermediatecerts/ica.pem"));
+        assertThat(load(msp).isAccepted()).isTrue();
     }
 
     @Test
