@@ -1,5 +1,6 @@
 package dev.grapevine.cli;
 
+import dev.grapevine.cli.client.ConnectionOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,25 +33,46 @@ final class CommandReference {
         return "## `" + command.qualifiedName() + "`\n";
     }
 
-    /** The text of a command and the table of what it takes. */
+    /** The table of the options that every command which calls a node has. */
+    static String callingOptions() {
+        return table(callingRows());
+    }
+
+    /** The text of a command and the table of its own arguments. */
     static String section(CommandSpec command) {
-        StringBuilder text = new StringBuilder(heading(command)).append('\n');
-        text.append(String.join(" ", command.usageMessage().description())).append("\n\n");
-        text.append("| option | |\n|---|---|\n");
-        command.positionalParameters().forEach(parameter -> row(text, parameter.paramLabel(), parameter));
+        List<String> rows = rows(command);
+        String text = String.join(" ", command.usageMessage().description());
+        if (rows.containsAll(callingRows())) {
+            rows.removeAll(callingRows());
+            text += " [Calls a node](#calling-a-node).";
+        }
+        return heading(command) + "\n" + text + "\n\n" + (rows.isEmpty() ? "" : table(rows));
+    }
+
+    private static List<String> callingRows() {
+        return rows(CommandSpec.forAnnotatedObject(new ConnectionOptions()));
+    }
+
+    private static String table(List<String> rows) {
+        return "| option | |\n|---|---|\n" + String.join("", rows);
+    }
+
+    private static List<String> rows(CommandSpec command) {
+        List<String> rows = new ArrayList<>();
+        command.positionalParameters().forEach(parameter -> rows.add(row(parameter.paramLabel(), parameter)));
         for (OptionSpec option : command.options()) {
             if (!option.usageHelp() && !option.versionHelp()) {
                 String names = String.join("`, `", option.names());
                 String value = option.typeInfo().isBoolean() ? "" : " " + option.paramLabel();
-                row(text, names + value, option);
+                rows.add(row(names + value, option));
             }
         }
-        return text.toString();
+        return rows;
     }
 
-    private static void row(StringBuilder text, String name, ArgSpec argument) {
-        text.append("| `").append(name.replace("|", "\\|")).append("` | ");
-        text.append(String.join(" ", argument.description()).replace("|", "\\|"));
-        text.append(argument.required() && argument.group() == null ? " Required. |\n" : " |\n");
+    private static String row(String name, ArgSpec argument) {
+        return "| `" + name.replace("|", "\\|") + "` | "
+                + String.join(" ", argument.description()).replace("|", "\\|")
+                + (argument.required() && argument.group() == null ? " Required. |\n" : " |\n");
     }
 }

@@ -23,6 +23,7 @@ class CommandsDocumentTest {
 
     @Test
     void describesEveryCommandAndOptionAsTheHelpDoes() {
+        assertThat(document).contains(CommandReference.callingOptions());
         assertThat(CommandReference.commands())
                 .allSatisfy(command -> assertThat(document).contains(CommandReference.section(command)));
     }

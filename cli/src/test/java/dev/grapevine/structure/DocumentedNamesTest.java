@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,23 +34,34 @@ class DocumentedNamesTest {
 
     private static Set<String> documented() throws IOException {
         Set<String> names = new TreeSet<>();
+        List<String> callingOptions = new ArrayList<>();
         String command = "";
         for (String line : Files.readAllLines(DOCS.resolve("commands.md"))) {
             Matcher heading = COMMAND.matcher(line);
+            String prefix = command + " ";
             if (heading.matches()) {
                 command = heading.group(1);
                 names.add(command);
+            } else if (line.endsWith("(#calling-a-node).")) {
+                callingOptions.forEach(option -> names.add(prefix + option));
+            } else if (line.startsWith("| `-") && command.isEmpty()) {
+                options(line).forEach(callingOptions::add);
             } else if (line.startsWith("| `-")) {
-                String section = command;
-                OPTION.matcher(firstCell(line)).results().forEach(option -> names.add(section + " " + option.group()));
+                options(line).forEach(option -> names.add(prefix + option));
             }
         }
-        for (String line : Files.readAllLines(DOCS.resolve("operations.md"))) {
-            if (line.startsWith("| `") && !line.contains("` | ignored |")) {
-                NAME.matcher(firstCell(line)).results().forEach(name -> names.add(name.group(1)));
+        for (String page : List.of("configuration.md", "monitoring.md")) {
+            for (String line : Files.readAllLines(DOCS.resolve(page))) {
+                if (line.startsWith("| `") && !line.contains("` | ignored |")) {
+                    NAME.matcher(firstCell(line)).results().forEach(name -> names.add(name.group(1)));
+                }
             }
         }
         return names;
+    }
+
+    private static Stream<String> options(String row) {
+        return OPTION.matcher(firstCell(row)).results().map(MatchResult::group);
     }
 
     private static String firstCell(String row) {

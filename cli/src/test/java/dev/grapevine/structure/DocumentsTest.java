@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -18,7 +19,12 @@ import org.junit.jupiter.api.Test;
 /** References in the documents must lead somewhere. */
 class DocumentsTest {
     private static final Path TOP = Path.of("..");
-    private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]+)");
+    private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)]+)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
+    private static final Pattern CITED_PAGE = Pattern.compile("\\b(docs/[a-z-]+\\.md)");
+    private static final Pattern CITED_SECTION = Pattern.compile("fabric-protocol\\.md (\\d+(?:\\.\\d+)?)");
+    private static final Pattern SECTION = Pattern.compile("(?m)^#+ (\\d+(?:\\.\\d+)?)");
     private static final Pattern CODE = Pattern.compile("`([^`\n]+)`");
     private static final Pattern CLASS = Pattern.compile("(?<![A-Za-z_.])(?:[a-z]+\\.)*([A-Z][a-z]\\w+)");
     /** A word with a capital letter within, as only names in the sources have them. */
@@ -28,13 +34,40 @@ class DocumentsTest {
             Set.of("TreeMap", "LinkedHashMap", "ArrayList", "ScheduledThreadPoolExecutor");
 
     @Test
-    void everyLinkLeadsToAFileOfTheProject() {
+    void everyLinkLeadsToAFileOfTheProjectAndToAHeadingInIt() {
         for (Path document : documents()) {
             assertThat(matches(LINK, read(document)))
                     .as("links of %s", document)
-                    .allSatisfy(
-                            link -> assertThat(document.resolveSibling(link)).exists());
+                    .allSatisfy(link -> assertLeadsSomewhere(document, link.split("#", -1)));
         }
+    }
+
+    private static void assertLeadsSomewhere(Path document, String[] fileAndAnchor) {
+        Path target = fileAndAnchor[0].isEmpty() ? document : document.resolveSibling(fileAndAnchor[0]);
+        assertThat(target).exists();
+        if (fileAndAnchor.length > 1) {
+            assertThat(anchors(target)).contains(fileAndAnchor[1]);
+        }
+    }
+
+    /** The anchors that GitHub makes of a page's headings. */
+    private static List<String> anchors(Path page) {
+        return matches(HEADING, FENCED.matcher(read(page)).replaceAll("")).stream()
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+
+    @Test
+    void everyPageAndSectionThatTheSourcesCiteExists() {
+        List<String> sections = matches(SECTION, read(TOP.resolve("docs/fabric-protocol.md")));
+
+        assertThat(sources()).allSatisfy(source -> {
+            String text = read(source);
+            assertThat(matches(CITED_PAGE, text)).allMatch(page -> Files.exists(TOP.resolve(page)));
+            assertThat(matches(CITED_SECTION, text)).isSubsetOf(sections);
+        });
     }
 
     @Test
@@ -54,9 +87,8 @@ class DocumentsTest {
         Set<String> names = sources()
                 .flatMap(file -> matches(NAME, read(file)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-        List<Path> texts = Stream.concat(
-                        Stream.of("protocol.md", "simulation.md").map(TOP.resolve("docs")::resolve),
-                        files(TOP.resolve("docs/decisions"), ".md"))
+        List<Path> texts = Stream.of("protocol.md", "simulation.md", "decisions.md")
+                .map(TOP.resolve("docs")::resolve)
                 .toList();
 
         assertThat(texts)
@@ -67,7 +99,7 @@ class DocumentsTest {
 
     private static List<Path> documents() {
         return Stream.concat(
-                        Stream.of(TOP.resolve("README.md"), TOP.resolve("CONTRIBUTING.md")),
+                        Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md").map(TOP::resolve),
                         files(TOP.resolve("docs"), ".md"))
                 .toList();
     }

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's program is this project, and it works as the README says. */
+/** The program of docs/embed.md is this project, and it works as the page says. */
 @Timeout(60)
 class ChannelFollowerTest {
-    private static final Path README = Path.of("../../README.md");
+    private static final Path PAGE = Path.of("../../docs/embed.md");
 
     private final InputStream keyboard = System.in;
     private final PrintStream screen = System.out;
@@ -39,12 +39,12 @@ class ChannelFollowerTest {
     }
 
     @Test
-    void theReadmeShowsThisProgramAndItsOneDependency() throws IOException {
+    void thePageShowsThisProgramAndItsOneDependency() throws IOException {
         String source = Files.readString(Path.of("src/main/java/com/example/ChannelFollower.java"));
         String pom = Files.readString(Path.of("pom.xml"));
         String dependency = pom.substring(pom.indexOf("    <dependency>"), pom.indexOf("    <!-- for the test -->"));
 
-        assertThat(Files.readString(README))
+        assertThat(Files.readString(PAGE))
                 .contains("```java\n" + source.substring(source.indexOf("import ")) + "```")
                 .contains("```xml\n" + dependency.stripTrailing().stripIndent() + "\n```");
     }

@@ -18,7 +18,7 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** The classes that docs/embedding.md promises offer what they did when they were put into api.jar, whatever module they are in now. */
+/** The classes that docs/embed.md promises offer what they did when they were put into api.jar, whatever module they are in now. */
 class ApiTest {
     private static final File BEFORE = new File("src/test/resources/api.jar");
 

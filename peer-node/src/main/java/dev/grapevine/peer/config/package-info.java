@@ -3,7 +3,7 @@
  * records. Values are immutable and may be used from any thread; reading happens once, at start, on the caller's thread.
  *
  * <p>What always holds: every key this peer acts on is in the catalogue ({@code keys.txt}, from which the table in
- * docs/operations.md is made), and a configuration exists only if every value in it can work.
+ * docs/configuration.md is made), and a configuration exists only if every value in it can work.
  */
 @NullMarked
 package dev.grapevine.peer.config;

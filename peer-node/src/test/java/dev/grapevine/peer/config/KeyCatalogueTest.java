@@ -30,8 +30,8 @@ class KeyCatalogueTest {
     }
 
     @Test
-    void isTheTableInTheOperationsManual() throws Exception {
-        Path manual = Path.of(System.getProperty("user.dir")).resolve("../docs/operations.md");
+    void isTheTableInTheManual() throws Exception {
+        Path manual = Path.of(System.getProperty("user.dir")).resolve("../docs/configuration.md");
 
         StringBuilder table = new StringBuilder("| key | here | what |\n|---|---|---|\n");
         catalogue
