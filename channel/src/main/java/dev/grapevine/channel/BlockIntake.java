@@ -5,9 +5,9 @@ import dev.grapevine.channel.spread.BlockName;
 import dev.grapevine.channel.spread.BlockSpread;
 import dev.grapevine.channel.store.BlockStore;
 import dev.grapevine.comm.ConnectionInfo;
+import dev.grapevine.crypto.BlockEntrance;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.BlockVerdict;
-import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.gossip.GossipNode;
@@ -15,7 +15,9 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.Route;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.hyperledger.fabric.protos.gossip.DataMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -32,27 +34,27 @@ final class BlockIntake {
     private final ChannelId channel;
     private final ChannelView view;
     private final BlockStore store;
-    private final PrematureGossip premature;
-    private final BlockVerification verification;
+    private final BlockEntrance entrance;
+    /** The blocks that wait for a configuration; further copies of them are not verified. */
+    private final Set<BlockName> held = new HashSet<>();
+
     private final BlockSpread spread;
     private BiConsumer<VerifiedBlock, PkiId> delivery = (block, from) -> {};
 
     /** @param spread spreads blocks where we speak the extensions; elsewhere they are pushed */
     BlockIntake(
             GossipNode node,
-            BlockVerification verification,
+            BlockEntrance entrance,
             ChannelId channel,
             ChannelView view,
             BlockStore store,
-            PrematureGossip premature,
             BlockSpread spread) {
         this.node = node;
         this.ports = node.ports();
         this.channel = channel;
         this.view = view;
         this.store = store;
-        this.premature = premature;
-        this.verification = verification;
+        this.entrance = entrance;
         this.spread = spread;
     }
 
@@ -117,7 +119,7 @@ final class BlockIntake {
             case SEEN -> ports.drop("duplicate-block");
             case TOO_OLD -> ports.drop("old-block");
             case NEW -> {
-                if (!premature.contains(claim.name())) {
+                if (!held.contains(claim.name())) {
                     return true;
                 }
                 ports.drop("duplicate-block");
@@ -127,11 +129,23 @@ final class BlockIntake {
     }
 
     private void verify(ClaimedBlock claim) {
-        verification.verify(channel, 0, claim.number(), claim.bytes(), verdict -> judged(claim, verdict));
+        boolean[] waited = {false};
+        Runnable whenHeld = () -> {
+            waited[0] = true;
+            held.add(claim.name());
+            claim.release().run();
+        };
+        entrance.verifyGossiped(claim.number(), claim.bytes(), whenHeld, verdict -> {
+            if (waited[0]) {
+                held.remove(claim.name());
+            } else {
+                claim.release().run();
+            }
+            judged(claim, verdict);
+        });
     }
 
     private void judged(ClaimedBlock claim, BlockVerdict verdict) {
-        claim.release().run();
         if (verdict instanceof BlockVerdict.Verified verified) {
             take(claim, verified.block());
         } else if (verdict instanceof BlockVerdict.Refused refused) {
@@ -140,7 +154,7 @@ final class BlockIntake {
                 spread.refused(claim.name(), claim.from().pkiId());
             }
         } else if (verdict instanceof BlockVerdict.Premature) {
-            premature.hold(claim.detached());
+            ports.drop("premature-block");
         } else {
             ports.drop("verification-failed");
         }
@@ -161,11 +175,7 @@ final class BlockIntake {
             node.push(kept, claim.from().pkiId());
         }
         delivery.accept(block, claim.from().pkiId());
-    }
-
-    /** Tries again what depended on a configuration. */
-    void configurationApplied() {
-        premature.takeAll().forEach(this::verify);
+        entrance.addGossiped(block);
     }
 
     /** Spreads a block of our own, which an ordering service gave us. Whoever comes later asks for what it lacks. */

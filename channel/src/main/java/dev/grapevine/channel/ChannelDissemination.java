@@ -20,7 +20,7 @@ import org.hyperledger.fabric.protos.gossip.StateInfo;
  * info crosses it only where the peer it is about has an external endpoint. Receivers are random (of state info, neighbours where they
  * share our extensions); those of blocks are drawn once a round for each channel.
  */
-record ChannelDissemination(NodePorts ports, Dissemination dissemination, GossipChannels channels) {
+record ChannelDissemination(NodePorts ports, Dissemination dissemination, ChannelRouter channels) {
     /** Begins a round: the result sends what takes part in it. */
     Consumer<PushedMessage> round() {
         Map<GossipChannel, List<NetworkMember>> drawn = new LinkedHashMap<>();

@@ -24,9 +24,4 @@ record ClaimedBlock(
     BlockName name() {
         return new BlockName(number(), headerHash);
     }
-
-    /** The same once its link has been let go on. */
-    ClaimedBlock detached() {
-        return new ClaimedBlock(message, headerHash, from, pushed, () -> {});
-    }
 }

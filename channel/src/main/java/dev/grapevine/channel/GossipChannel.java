@@ -4,7 +4,7 @@ import dev.grapevine.channel.spread.BlockSpread;
 import dev.grapevine.channel.store.BlockStore;
 import dev.grapevine.channel.store.HeldBytes;
 import dev.grapevine.comm.ReceivedMessage;
-import dev.grapevine.crypto.BlockVerification;
+import dev.grapevine.crypto.BlockEntrance;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 
 /**
@@ -52,7 +51,6 @@ public final class GossipChannel {
     private final BlockSpread spread;
     private final ChannelInbox inbox;
     private final PeriodicTasks periodic;
-    private LongSupplier limit = () -> -1;
     private Consumer<ReceivedMessage> stateHandler = received -> {};
     private Consumer<ReceivedMessage> privateDataHandler;
 
@@ -62,7 +60,7 @@ public final class GossipChannel {
      */
     GossipChannel(
             GossipNode node,
-            BlockVerification verification,
+            BlockEntrance entrance,
             GossipConfig config,
             HeldBytes memory,
             ChannelId id,
@@ -97,10 +95,9 @@ public final class GossipChannel {
         spread = new BlockSpread(
                 ports.scheduler(),
                 config.push().peers(),
-                new ChannelAudience(ports, id, view, own, stateInfoIntake, blocks, () -> limit.getAsLong()),
+                new ChannelAudience(ports, id, view, own, stateInfoIntake, blocks, entrance::gossipLimit),
                 ports::drop);
-        PrematureGossip premature = new PrematureGossip(memory, () -> ports.drop("premature-block"));
-        blockIntake = new BlockIntake(node, verification, id, view, blocks, premature, spread);
+        blockIntake = new BlockIntake(node, entrance, id, view, blocks, spread);
         missed = new MissedBlocks(ports, view, blocks, config.maxBlockCountToStore());
         blockPull = new PullEngine(
                 ports.scheduler(),
@@ -159,14 +156,9 @@ public final class GossipChannel {
         return id;
     }
 
-    /** Told of every verified block that comes from other peers, and who has sent it, once, in any order. */
+    /** Sets who is told of every verified block that comes from another peer, and of its sender, just before the block is handed over. */
     public void onBlock(BiConsumer<VerifiedBlock, PkiId> receiver) {
         blockIntake.deliverTo(receiver);
-    }
-
-    /** Sets who knows the first block that is too far ahead of our chain to be kept; what is pushed from there on is refused. */
-    public void keepsBelow(LongSupplier newLimit) {
-        limit = newLimit;
     }
 
     /** Told of every new leadership message of our own organisation's other peers, signature checked. */
@@ -272,14 +264,13 @@ public final class GossipChannel {
     }
 
     /**
-     * To be told after MSPs and policies of a configuration block are in force: what depended on it is tried again, and who
+     * To be told after MSPs and policies of a configuration block are in force: who
      * may do what is judged anew.
      */
     public void configurationApplied() {
         gate.configurationApplied();
         view.configurationApplied();
         stateInfoIntake.judgeAgain();
-        blockIntake.configurationApplied();
     }
 
     /** Tells the others at the next publication and when they ask, and takes no more part in anything else. */

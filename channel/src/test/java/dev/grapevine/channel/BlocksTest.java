@@ -181,7 +181,7 @@ class BlocksTest {
         assertThat(received.releases).isEqualTo(1);
 
         peer.crypto.prematureFrom = Long.MAX_VALUE;
-        peer.channel(CHANNEL).configurationApplied();
+        peer.held.forEach(Runnable::run);
         network.settle();
 
         assertThat(peer.deliveredNumbers()).containsExactly(5L);

@@ -2,6 +2,8 @@ package dev.grapevine.channel;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ConnectionInfo;
+import dev.grapevine.crypto.BlockEntrance;
+import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.ModelledCrypto;
@@ -23,6 +25,7 @@ import dev.grapevine.proto.time.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** One node of a test: the module's production classes over a fake network and a membership that is told who is alive. */
 final class FakePeer {
@@ -37,10 +40,15 @@ final class FakePeer {
     final NodePorts ports;
     final GossipNode gossip;
     final BlockVerification verification;
-    final GossipChannels channels;
+    final ChannelRouter channels;
     private final IncarnationStore incarnations = IncarnationStore.inMemory();
     final List<FakeReceived> toDiscovery = new ArrayList<>();
     final List<VerifiedBlock> delivered = new ArrayList<>();
+
+    /** What verifies the blocks again that wait for a configuration. */
+    final List<Runnable> held = new ArrayList<>();
+
+    long gossipLimit = -1;
 
     FakePeer(
             FakeNetwork network,
@@ -71,7 +79,7 @@ final class FakePeer {
         this.gossip = new GossipNode(
                 ports, config.push(), config.pull(), received -> toDiscovery.add((FakeReceived) received));
         this.verification = new BlockVerification(node, node, this.crypto::verifyBlock);
-        this.channels = new GossipChannels(gossip, verification, config, MemoryBudget.AMPLE);
+        this.channels = new ChannelRouter(gossip, config, MemoryBudget.AMPLE);
         gossip.handOn(channels);
         gossip.start();
     }
@@ -87,7 +95,7 @@ final class FakePeer {
     }
 
     GossipChannel join(ChannelId channel, JoinMessage message) {
-        return channels.join(channel, message, incarnations.next(node.wallNanos()));
+        return channels.join(channel, message, incarnations.next(node.wallNanos()), new Entrance(channel));
     }
 
     GossipChannel channel(ChannelId channel) {
@@ -124,5 +132,35 @@ final class FakePeer {
 
     List<Long> deliveredNumbers() {
         return delivered.stream().map(VerifiedBlock::number).toList();
+    }
+
+    private final class Entrance implements BlockEntrance {
+        private final ChannelId channel;
+
+        Entrance(ChannelId channel) {
+            this.channel = channel;
+        }
+
+        @Override
+        public void verifyGossiped(long number, ByteString block, Runnable whenHeld, Consumer<BlockVerdict> done) {
+            verification.verify(channel, 0, number, block, verdict -> {
+                if (verdict instanceof BlockVerdict.Premature) {
+                    whenHeld.run();
+                    held.add(() -> verification.verify(channel, 0, number, block, done));
+                } else {
+                    done.accept(verdict);
+                }
+            });
+        }
+
+        @Override
+        public boolean addGossiped(VerifiedBlock block) {
+            return true;
+        }
+
+        @Override
+        public long gossipLimit() {
+            return gossipLimit;
+        }
     }
 }

@@ -34,7 +34,7 @@ class LaggingPeersTest {
         while (others.size() > count) {
             others.remove(random.nextInt(others.size()));
         }
-        others.forEach(peer -> peer.channel(MixedNetwork.CHANNEL).keepsBelow(() -> 1));
+        others.forEach(peer -> peer.gossipLimit = 1);
         return others;
     }
 
@@ -92,7 +92,7 @@ class LaggingPeersTest {
     private static void catchUp(MixedNetwork mixed, FakePeer peer) {
         peer.delivered.addAll(mixed.peers.get(0).delivered);
         mixed.commit(peer);
-        peer.channel(MixedNetwork.CHANNEL).keepsBelow(() -> Long.MAX_VALUE);
+        peer.gossipLimit = Long.MAX_VALUE;
     }
 
     @ParameterizedTest
@@ -137,7 +137,7 @@ class LaggingPeersTest {
         mixed.add("fabric1", 0);
         mixed.add("fabric2", 0);
         mixed.acquaint();
-        mixed.peers.get(1).channel(MixedNetwork.CHANNEL).keepsBelow(() -> 1);
+        mixed.peers.get(1).gossipLimit = 1;
 
         mixed.order(1);
         mixed.network.runFor(USUAL);

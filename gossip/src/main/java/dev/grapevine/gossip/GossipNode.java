@@ -26,11 +26,11 @@ public final class GossipNode {
     private final BatchingEmitter emitter;
     private final IdentityPull identityPull;
     private final Router router;
-    private ChannelGossip channels = new NoChannels();
+    private ChannelDispatch channels = new NoChannels();
     private final Map<Extensions.Subject, Consumer<ReceivedMessage>> programs = new EnumMap<>(Extensions.Subject.class);
 
     /** Drops and counts what is about channels, of which this node has none. */
-    private final class NoChannels implements ChannelGossip {
+    private final class NoChannels implements ChannelDispatch {
         @Override
         public void receive(ReceivedMessage received) {
             ports.drop("unknown-channel");
@@ -53,7 +53,7 @@ public final class GossipNode {
     }
 
     /** Has what is about channels handled from now on; before that, and for a node without channels, it is dropped. */
-    public void handOn(ChannelGossip toChannels) {
+    public void handOn(ChannelDispatch toChannels) {
         channels = toChannels;
     }
 

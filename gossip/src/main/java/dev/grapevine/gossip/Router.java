@@ -19,7 +19,7 @@ record Router(
         Consumer<ReceivedMessage> identityPull,
         Consumer<ReceivedMessage> discovery,
         Map<Extensions.Subject, Consumer<ReceivedMessage>> programs) {
-    void receive(ReceivedMessage received, ChannelGossip channels) {
+    void receive(ReceivedMessage received, ChannelDispatch channels) {
         GossipMessage message = received.message().message();
         if (received.message().extension().isPresent()) {
             receive(received, received.message().extension().get(), channels);
@@ -42,7 +42,7 @@ record Router(
         };
     }
 
-    private void dispatch(ReceivedMessage received, ChannelGossip channels) {
+    private void dispatch(ReceivedMessage received, ChannelDispatch channels) {
         GossipMessage message = received.message().message();
         switch (message.getContentCase()) {
             case ALIVE_MSG, MEM_REQ, MEM_RES -> discovery.accept(received);
@@ -58,7 +58,7 @@ record Router(
         }
     }
 
-    private void receive(ReceivedMessage received, Extension extension, ChannelGossip channels) {
+    private void receive(ReceivedMessage received, Extension extension, ChannelDispatch channels) {
         SignedGossipMessage message = received.message();
         Extensions.Subject subject = Extensions.subject(extension);
         if (!ports.membership().self().isExtended() || received.sender().revision() == 0) {

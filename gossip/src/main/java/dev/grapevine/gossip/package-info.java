@@ -3,7 +3,7 @@
  * of all.
  *
  * <p>{@link dev.grapevine.gossip.GossipNode} is the whole of it for one node. Channels stand on it through the port {@link
- * dev.grapevine.gossip.ChannelGossip}; a node may do without any. All of it lives on the node's loop; signatures are checked on the
+ * dev.grapevine.gossip.ChannelDispatch}; a node may do without any. All of it lives on the node's loop; signatures are checked on the
  * workers and their verdicts come back as events. Whatever a peer sends, no exception leaves a handler.
  */
 @NullMarked

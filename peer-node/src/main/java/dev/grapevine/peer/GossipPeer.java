@@ -161,7 +161,7 @@ public final class GossipPeer extends GossipMember {
         return runtime.begin((parts, verdict) -> parts.member()
                 .channel(id)
                 .ifPresentOrElse(
-                        channel -> channel.add(number, block, verdict::complete),
+                        channel -> channel.blocks().addFromProgram(number, block, verdict::complete),
                         () -> verdict.complete(Verdict.rejected("unknown-channel", id + " is not joined"))));
     }
 

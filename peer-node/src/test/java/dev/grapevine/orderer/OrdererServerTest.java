@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsTrust;
-import dev.grapevine.crypto.BlockVerification;
+import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -43,12 +43,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -172,7 +174,6 @@ class OrdererServerTest {
         DeliverContext context = new DeliverContext(
                 loop,
                 loop,
-                new BlockVerification(loop, loop, trust::verifyBlock),
                 trust::verifyHeader,
                 identity(org, peer),
                 tls(peer).hash(),
@@ -194,11 +195,22 @@ class OrdererServerTest {
 
     private final class CommittingSink implements BlockSink {
         private final Runnable onConfiguration;
+        private final List<Runnable> held = new ArrayList<>();
         private long next;
 
         CommittingSink(long next, Runnable onConfiguration) {
             this.next = next;
             this.onConfiguration = onConfiguration;
+        }
+
+        @Override
+        public void verify(long number, ByteString block, Runnable whenHeld, Consumer<BlockVerdict> done) {
+            BlockVerdict verdict = trust.verifyBlock(CHANNEL, number, block);
+            if (verdict instanceof BlockVerdict.Premature) {
+                held.add(() -> verify(number, block, whenHeld, done));
+            } else {
+                loop.execute(() -> done.accept(verdict));
+            }
         }
 
         @Override
@@ -223,6 +235,8 @@ class OrdererServerTest {
             if (block.isConfig()) {
                 trust.apply(CHANNEL, config.next(block.block()).value(), block.number());
                 onConfiguration.run();
+                held.forEach(loop::execute);
+                held.clear();
             }
             whenRoom.run();
         }

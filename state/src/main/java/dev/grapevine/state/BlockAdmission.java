@@ -85,11 +85,6 @@ final class BlockAdmission {
         return push(block);
     }
 
-    /** Takes a block that came by state transfer. */
-    boolean transferred(VerifiedBlock block) {
-        return push(block);
-    }
-
     /**
      * Takes a block of the orderer's stream.
      *
@@ -149,7 +144,8 @@ final class BlockAdmission {
                 : judgement != PayloadBuffer.Push.TOO_FAR_AHEAD;
     }
 
-    private boolean push(VerifiedBlock block) {
+    /** Takes a block that has a place in the buffer. */
+    boolean push(VerifiedBlock block) {
         if (halt.isHalted()) {
             return refuse("halted");
         }

@@ -104,7 +104,7 @@ final class CatchUp {
         MissingBlocks missing =
                 new MissingBlocks(buffer.next(), Long.compareUnsigned(distance, window) < 0 ? (int) distance : window);
         buffer.forEach(missing::without);
-        premature.forEach(missing::without);
+        premature.forEachTransferred(missing::without);
         table.cover(missing);
         return missing;
     }

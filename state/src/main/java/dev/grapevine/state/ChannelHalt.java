@@ -13,17 +13,13 @@ import org.slf4j.LoggerFactory;
 final class ChannelHalt {
     private final Logger log = LoggerFactory.getLogger(ChannelHalt.class);
     private final ChannelId channel;
-    private Runnable onHalt = () -> {};
+    private final Runnable onHalt;
     private @Nullable String reason;
     private @Nullable String obstacle;
 
-    ChannelHalt(ChannelId channel) {
+    ChannelHalt(ChannelId channel, Runnable onHalt) {
+        this.onHalt = onHalt;
         this.channel = channel;
-    }
-
-    /** Sets who is told when it has happened. */
-    void onHalt(Runnable listener) {
-        onHalt = listener;
     }
 
     boolean isHalted() {

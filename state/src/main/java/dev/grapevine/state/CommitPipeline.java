@@ -36,32 +36,27 @@ final class CommitPipeline {
     private final Ledger ledger;
     private final PayloadBuffer buffer;
     private final ConfigurationGate gate;
-    private final PrematureBlocks verification;
     private final ChannelHalt halt;
     private final Meters.Gauge heightGauge;
     private final Meters.Histogram duration;
     private final List<Consumer<VerifiedBlock>> listeners = new ArrayList<>();
     private final Deque<Given> inFlight = new ArrayDeque<>();
     private final Alarm again;
-    private Consumer<Rejection> onLost = why -> {};
-    private Runnable onProgress = () -> {};
+    private final List<Runnable> onLost = new ArrayList<>();
+    private final List<Runnable> onProgress = new ArrayList<>();
     private ByteString tip;
     private long bytesInFlight;
     private int failures;
     private boolean waiting;
 
     CommitPipeline(
-            StateContext context,
-            Ledger ledger,
-            PayloadBuffer buffer,
-            ConfigurationGate gate,
-            PrematureBlocks verification,
-            ChannelHalt halt) {
+            StateContext context, Ledger ledger, PayloadBuffer buffer, ConfigurationGate gate, ChannelHalt halt) {
+
         this.context = context;
         this.ledger = ledger;
         this.buffer = buffer;
         this.gate = gate;
-        this.verification = verification;
+
         this.halt = halt;
         this.again = new Alarm(context.scheduler());
         this.tip = ledger.lastHash();
@@ -76,14 +71,19 @@ final class CommitPipeline {
         listeners.add(listener);
     }
 
-    /** Sets who is told when a block that was in the buffer had to be given up. */
-    void onLost(Consumer<Rejection> listener) {
-        this.onLost = listener;
+    /** Adds a listener that is told when a block of the buffer had to be given up. */
+    void onLost(Runnable listener) {
+        onLost.add(listener);
     }
 
-    /** Sets who is told after blocks have left the buffer or become durable. */
+    /** A block of the buffer had to be given up. */
+    void lost() {
+        onLost.forEach(Runnable::run);
+    }
+
+    /** Adds a listener that is told when blocks have left the buffer or become durable. */
     void onProgress(Runnable listener) {
-        this.onProgress = listener;
+        onProgress.add(listener);
     }
 
     /** Moves on as far as possible. Call it after anything was added to the buffer; at other times it does no harm. */
@@ -131,21 +131,17 @@ final class CommitPipeline {
 
     private void verifyAgain(VerifiedBlock block) {
         waiting = true;
-        verification.verify(block.number(), block.bytes(), verdict -> {
+        context.blocks().verify(context.channel(), gate.inForce(), block.number(), block.bytes(), verdict -> {
             waiting = false;
             if (verdict instanceof BlockVerdict.Verified verified) {
                 buffer.replaceNext(verified.block());
                 advance();
             } else {
                 buffer.dropNext();
-                lost(verdict.result().rejection());
+                context.rejections().report(context.channel(), verdict.result().rejection());
+                lost();
             }
         });
-    }
-
-    private void lost(Rejection why) {
-        context.rejections().report(context.channel(), why);
-        onLost.accept(why);
     }
 
     /** A configuration is in force, or must not be. Its block is taken next, which {@link #advance} knows by its number. */
@@ -192,7 +188,7 @@ final class CommitPipeline {
             committed(first);
         }
         advance();
-        onProgress.run();
+        onProgress.forEach(Runnable::run);
     }
 
     private void committed(Given done) {

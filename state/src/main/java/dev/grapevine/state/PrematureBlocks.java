@@ -3,124 +3,115 @@ package dev.grapevine.state;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.SharedBytes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
- * Blocks of other peers that may depend on a configuration still to come. Nobody can tell yet whether they are good, so they are
- * held, a bounded amount of them, and verified once their configuration block is durable. One block per number: a bad one held
- * here is found out then, and the number is missing again.
+ * The one place where blocks wait for a configuration that is still to come. Nobody can tell yet whether such a block is good, so the room
+ * is bounded: the block with the highest number, which is needed last, gives way.
  */
 final class PrematureBlocks {
     private static final long MAX_BYTES = 32L << 20;
 
-    private record Held(ByteString block, long lastConfig, Consumer<BlockVerdict> done) {}
+    /** A block that waits, and who is told its verdict in the end. */
+    record Held(
+            BlockSource source,
+            long number,
+            ByteString block,
+            BlockVerdict.Premature claim,
+            Consumer<BlockVerdict> done) {
 
-    private final TreeMap<Long, Held> blocks = new TreeMap<>(Long::compareUnsigned);
-    private final StateContext context;
-    private final PayloadBuffer buffer;
-    private final LongSupplier height;
-    private final LongSupplier inForce;
+        /** Why the block's claim is false, if the first {@code height} blocks and their last configuration show that. */
+        Optional<Rejection> falsehood(long height, long inForce) {
+            long named = claim.lastConfig();
+            String text = "block " + Long.toUnsignedString(number) + " names block " + Long.toUnsignedString(named)
+                    + " as its configuration";
+            if (Long.compareUnsigned(named, number) >= 0) {
+                return Optional.of(new Rejection("impossible-last-config", text));
+            }
+            // A configuration block does not name its predecessor: its verdict stands for any block after the
+            // configuration in force.
+            long latest = named == inForce + 1 ? number - 1 : named;
+            return Long.compareUnsigned(latest, height) < 0
+                    ? Optional.of(new Rejection("false-last-config", text + ", which is none"))
+                    : Optional.empty();
+        }
+
+        /** The ordering service's stream bounds and accounts for its own blocks. */
+        private long charge() {
+            return source == BlockSource.ORDERING_SERVICE ? 0 : block.size();
+        }
+
+        void giveUp() {
+            done.accept(claim);
+        }
+    }
+
+    private final TreeMap<Long, List<Held>> blocks = new TreeMap<>(Long::compareUnsigned);
+    private final SharedBytes memory;
     private long bytes;
 
-    /**
-     * @param height number of durable blocks; every configuration among them is applied
-     * @param inForce number of the block that holds the configuration in force
-     */
-    PrematureBlocks(StateContext context, PayloadBuffer buffer, LongSupplier height, LongSupplier inForce) {
-        this.context = context;
-        this.buffer = buffer;
-        this.height = height;
-        this.inForce = inForce;
+    PrematureBlocks(SharedBytes memory) {
+        this.memory = memory;
     }
 
-    /**
-     * Has a block verified.
-     *
-     * @param number the number the sender claims
-     * @param done told on the loop; Premature only if the configuration block it names is really still to come
-     */
-    void verify(long number, ByteString block, Consumer<BlockVerdict> done) {
-        long before = height.getAsLong();
-        context.blocks().verify(context.channel(), inForce.getAsLong(), number, block, verdict -> {
-            if (verdict instanceof BlockVerdict.Premature premature) {
-                judge(number, block, before, premature, done);
-            } else {
-                done.accept(verdict);
-            }
-        });
-    }
-
-    private void judge(
-            long number, ByteString block, long before, BlockVerdict.Premature premature, Consumer<BlockVerdict> done) {
-        long lastConfig = premature.lastConfig();
-        if (Long.compareUnsigned(lastConfig, number) >= 0 || Long.compareUnsigned(lastConfig, before) < 0) {
-            done.accept(new BlockVerdict.Refused(new Rejection(
-                    "false-last-config",
-                    "block " + Long.toUnsignedString(number) + " names block " + Long.toUnsignedString(lastConfig)
-                            + " as its configuration, which is none")));
-        } else if (Long.compareUnsigned(lastConfig, height.getAsLong()) < 0) {
-            verify(number, block, done);
-        } else {
-            done.accept(premature);
+    /** Holds a block. Other blocks may be given up for it, or the block itself. */
+    void hold(Held block) {
+        blocks.computeIfAbsent(block.number(), number -> new ArrayList<>()).add(block);
+        account(block.charge());
+        while (bytes > Math.min(MAX_BYTES, memory.limit(bytes))) {
+            Held last = blocks.descendingMap().values().stream()
+                    .flatMap(List::stream)
+                    .filter(held -> held.charge() > 0)
+                    .findFirst()
+                    .orElseThrow();
+            remove(last);
+            last.giveUp();
         }
     }
 
-    /** Passes on the numbers of all blocks held, in order. */
-    void forEach(LongConsumer receiver) {
-        blocks.keySet().forEach(receiver::accept);
+    /** Passes on the numbers of the blocks that state transfer has brought, so that nobody is asked for them again. */
+    void forEachTransferred(LongConsumer receiver) {
+        select(held -> held.source() == BlockSource.STATE_TRANSFER).forEach(held -> receiver.accept(held.number()));
     }
 
-    /**
-     * Holds a block unless there is no room, it is beyond the buffer's reach, or one of its number is here.
-     *
-     * @param done told what came of verifying it later
-     */
-    boolean hold(long number, ByteString block, long lastConfig, Consumer<BlockVerdict> done) {
-        boolean wanted = buffer.judge(number) == PayloadBuffer.Push.ADDED && !blocks.containsKey(number);
-        if (!wanted
-                || bytes + block.size() > Math.min(MAX_BYTES, context.waiting().limit(bytes))) {
-            return false;
-        }
-        context.waiting().take(block.size());
-        blocks.put(number, new Held(block, lastConfig, done));
-        bytes += block.size();
-        return true;
+    /** Hands out, by number, the blocks that wait for a configuration block below {@code end}. */
+    List<Held> release(long end) {
+        return take(held -> Long.compareUnsigned(held.claim().lastConfig(), end) < 0);
     }
 
-    /** Forgets everything: nothing is committed any more. */
+    /** Forgets the blocks of a stream that has ended. */
+    void streamEnded() {
+        take(held -> held.source() == BlockSource.ORDERING_SERVICE);
+    }
+
     void clear() {
-        blocks.clear();
-        context.waiting().release(bytes);
-        bytes = 0;
+        take(held -> true);
     }
 
-    /** Verifies what was waiting for a configuration block below {@code height}, and forgets what has come otherwise. */
-    void release(long height) {
-        List<Map.Entry<Long, Held>> ready = new ArrayList<>();
-        for (Map.Entry<Long, Held> entry : blocks.entrySet()) {
-            if (Long.compareUnsigned(entry.getValue().lastConfig(), height) < 0
-                    || buffer.judge(entry.getKey()) != PayloadBuffer.Push.ADDED) {
-                ready.add(entry);
-            }
-        }
-        for (Map.Entry<Long, Held> entry : ready) {
-            blocks.remove(entry.getKey());
-            bytes -= entry.getValue().block().size();
-            context.waiting().release(entry.getValue().block().size());
-        }
-        for (Map.Entry<Long, Held> entry : ready) {
-            if (buffer.judge(entry.getKey()) == PayloadBuffer.Push.ADDED) {
-                verify(
-                        entry.getKey(),
-                        entry.getValue().block(),
-                        entry.getValue().done());
-            }
-        }
+    private List<Held> select(Predicate<Held> condition) {
+        return blocks.values().stream().flatMap(List::stream).filter(condition).toList();
+    }
+
+    private List<Held> take(Predicate<Held> condition) {
+        List<Held> taken = select(condition);
+        taken.forEach(this::remove);
+        return taken;
+    }
+
+    private void remove(Held block) {
+        blocks.computeIfPresent(block.number(), (number, same) -> same.remove(block) && same.isEmpty() ? null : same);
+        account(-block.charge());
+    }
+
+    private void account(long more) {
+        bytes += more;
+        memory.take(more);
     }
 }

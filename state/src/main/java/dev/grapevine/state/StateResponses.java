@@ -18,29 +18,17 @@ final class StateResponses {
 
     private final StateContext context;
     private final RangeTable table;
-    private final PayloadBuffer buffer;
-    private final PrematureBlocks premature;
-    private final BlockAdmission admission;
+    private final BlockPipeline blocks;
     private final BlockSize size;
     private final PushDelay delay;
     private final Runnable onProgress;
     private long bytesInVerification;
 
     /** @param onProgress told when an answer has been dealt with and there is room for new requests */
-    StateResponses(
-            StateContext context,
-            RangeTable table,
-            PayloadBuffer buffer,
-            PrematureBlocks premature,
-            BlockAdmission admission,
-            BlockSize size,
-            PushDelay delay,
-            Runnable onProgress) {
-        this.context = context;
+    StateResponses(BlockPipeline blocks, RangeTable table, BlockSize size, PushDelay delay, Runnable onProgress) {
+        this.context = blocks.context;
+        this.blocks = blocks;
         this.table = table;
-        this.buffer = buffer;
-        this.premature = premature;
-        this.admission = admission;
         this.size = size;
         this.delay = delay;
         this.onProgress = onProgress;
@@ -91,10 +79,11 @@ final class StateResponses {
             source.score().silent(now);
         }
         size.seen(payloads.size(), bytes);
-        if (buffer.hasBytes(bytes + bytesInVerification) || contained.value().contains(buffer.next())) {
+        if (blocks.buffer.hasBytes(bytes + bytesInVerification)
+                || contained.value().contains(blocks.buffer.next())) {
             new Answer(source, contained.value(), payloads, bytes).verify();
         } else {
-            admission.refuse("full");
+            blocks.admission.refuse("full");
         }
     }
 
@@ -130,7 +119,8 @@ final class StateResponses {
 
         void verify() {
             List<Payload> wanted = payloads.stream()
-                    .filter(payload -> admission.wants(payload.getSeqNum()) && !table.isVerifying(payload.getSeqNum()))
+                    .filter(payload ->
+                            blocks.admission.wants(payload.getSeqNum()) && !table.isVerifying(payload.getSeqNum()))
                     .toList();
             if (wanted.isEmpty()) {
                 source.score().delivered();
@@ -140,36 +130,31 @@ final class StateResponses {
             bytesInVerification += bytes;
             context.waiting().take(bytes);
             open = wanted.size();
-            for (Payload payload : wanted) {
-                premature.verify(payload.getSeqNum(), payload.getData(), verdict -> judged(payload, verdict));
-            }
+            wanted.forEach(this::verify);
         }
 
-        private void judged(Payload payload, BlockVerdict verdict) {
-            context.scheduler().attempt(() -> take(payload, verdict));
-            closeOne();
-        }
-
-        private void take(Payload payload, BlockVerdict verdict) {
-            if (verdict instanceof BlockVerdict.Premature early) {
-                premature.hold(payload.getSeqNum(), payload.getData(), early.lastConfig(), this::judgedLater);
-            } else {
-                take(verdict);
-            }
+        /** A block that waits for a configuration no longer counts as part of the answer. */
+        private void verify(Payload payload) {
+            boolean[] held = {false};
+            Runnable whenHeld = () -> {
+                held[0] = true;
+                context.scheduler().execute(this::closeOne);
+            };
+            blocks.verify(BlockSource.STATE_TRANSFER, payload.getSeqNum(), payload.getData(), whenHeld, verdict -> {
+                context.scheduler().attempt(() -> take(verdict));
+                if (!held[0]) {
+                    closeOne();
+                } else if (!(verdict instanceof BlockVerdict.Verified)) {
+                    onProgress.run();
+                }
+            });
         }
 
         private void take(BlockVerdict verdict) {
             if (verdict instanceof BlockVerdict.Verified verified) {
-                admission.transferred(verified.block());
+                blocks.addTransferred(verified.block());
             } else if (verdict instanceof BlockVerdict.Refused refused) {
                 refused(refused);
-            }
-        }
-
-        private void judgedLater(BlockVerdict verdict) {
-            take(verdict);
-            if (!(verdict instanceof BlockVerdict.Verified)) {
-                onProgress.run();
             }
         }
 

@@ -1,6 +1,6 @@
 /**
  * The state of a channel: how verified blocks reach the ledger strictly in order, how missing ones are obtained from other peers, and how
- * others obtain theirs from us. {@link dev.grapevine.state.StateProvider} is one channel's entry point to all of it.
+ * others obtain theirs from us. {@link dev.grapevine.state.BlockPipeline} is the way of a block, and {@link dev.grapevine.state.StateTransfer} the rest.
  *
  * <p>Everything runs on the node's loop; verification goes to the {@link dev.grapevine.proto.time.Workers}, storage to the
  * {@link dev.grapevine.state.Ledger}. What always holds:

@@ -18,10 +18,10 @@ class BlockAdmissionTest {
         Network longer = new Network(1, Chain.of(600));
         Peer peer = longer.peer("peer", 10);
 
-        assertThat(peer.state.gossipLimit()).isEqualTo(522);
-        assertThat(peer.state.addGossiped(longer.chain.block(9))).isFalse();
-        assertThat(peer.state.addGossiped(longer.chain.block(522))).isFalse();
-        assertThat(peer.state.addGossiped(longer.chain.block(521))).isTrue();
+        assertThat(peer.pipeline.gossipLimit()).isEqualTo(522);
+        assertThat(peer.pipeline.addGossiped(longer.chain.block(9))).isFalse();
+        assertThat(peer.pipeline.addGossiped(longer.chain.block(522))).isFalse();
+        assertThat(peer.pipeline.addGossiped(longer.chain.block(521))).isTrue();
 
         assertThat(peer.numbers.value("gossip_state_blocks_refused", "old")).isEqualTo(1);
         assertThat(peer.numbers.value("gossip_state_blocks_refused", "too_far_ahead"))
@@ -33,11 +33,11 @@ class BlockAdmissionTest {
         Peer peer = network.peer("peer", 1);
         for (int number = 2; number <= 43; number++) {
             int delivered = number;
-            peer.state.addDelivered(network.chain.block(number), () -> welcomed.add(delivered));
+            peer.pipeline.addDelivered(network.chain.block(number), () -> welcomed.add(delivered));
         }
         assertThat(welcomed).hasSize(41).doesNotContain(43);
 
-        peer.state.addDelivered(network.chain.block(1), () -> welcomed.add(1));
+        peer.pipeline.addDelivered(network.chain.block(1), () -> welcomed.add(1));
         network.time.runFor(Duration.ofMillis(100));
 
         assertThat(welcomed).hasSize(43);
@@ -62,7 +62,7 @@ class BlockAdmissionTest {
 
     private void deliverFrom(Peer peer, int number) {
         if (number < 300) {
-            peer.state.addDelivered(network.chain.block(number), () -> {
+            peer.pipeline.addDelivered(network.chain.block(number), () -> {
                 welcomed.add(number);
                 peer.node.execute(() -> deliverFrom(peer, number + 1));
             });
@@ -73,7 +73,7 @@ class BlockAdmissionTest {
     void dropsOrderersBlocksInsteadOfWaitingInTheNonBlockingMode() {
         Peer peer = network.peer("peer", 1, Changed.with(StateConfig.defaults(), "nonBlockingCommitMode", true));
 
-        peer.state.addDelivered(network.chain.block(50), () -> welcomed.add(50));
+        peer.pipeline.addDelivered(network.chain.block(50), () -> welcomed.add(50));
 
         assertThat(welcomed).containsExactly(50);
         assertThat(peer.numbers.value("gossip_state_blocks_refused", "too_far_ahead"))
@@ -83,8 +83,8 @@ class BlockAdmissionTest {
     @Test
     void takesNothingMoreOnceStopped() {
         Peer peer = network.peer("peer", 1);
-        peer.state.stop();
+        peer.pipeline.stop();
 
-        assertThat(peer.state.addGossiped(network.chain.block(1))).isFalse();
+        assertThat(peer.pipeline.addGossiped(network.chain.block(1))).isFalse();
     }
 }

@@ -28,7 +28,7 @@ class CommitPipelineTest {
     private void deliver(int first, int last) {
         for (int number = first; number <= last; number++) {
             VerifiedBlock block = network.chain.block(number, peer.inForce());
-            peer.node.execute(() -> peer.state.addDelivered(block, () -> {}));
+            peer.node.execute(() -> peer.pipeline.addDelivered(block, () -> {}));
             network.time.runFor(Duration.ofMillis(1));
         }
     }
@@ -62,7 +62,7 @@ class CommitPipelineTest {
     void appliesAConfigurationBeforeItIsStoredAndBeforeTheNextBlockGoesOn() {
         for (int number = 1; number <= 5; number++) {
             VerifiedBlock block = network.chain.block(number);
-            peer.node.execute(() -> peer.state.addDelivered(block, () -> {}));
+            peer.node.execute(() -> peer.pipeline.addDelivered(block, () -> {}));
         }
         network.time.runFor(Duration.ofMillis(4));
         assertThat(peer.height()).isEqualTo(5);
@@ -78,7 +78,7 @@ class CommitPipelineTest {
         for (int number = 1; number <= 6; number++) {
             VerifiedBlock block = network.chain.block(number);
             assertThat(block.verifiedUnder()).isZero();
-            peer.node.execute(() -> peer.state.addDelivered(block, () -> {}));
+            peer.node.execute(() -> peer.pipeline.addDelivered(block, () -> {}));
         }
         settle();
 
@@ -91,14 +91,15 @@ class CommitPipelineTest {
         Peer strict = strictPeer(6);
         for (int number = 1; number <= 6; number++) {
             VerifiedBlock block = network.chain.block(number);
-            strict.node.execute(() -> strict.state.addDelivered(block, () -> {}));
+            strict.node.execute(() -> strict.pipeline.addDelivered(block, () -> {}));
         }
         settle();
 
         assertThat(strict.height()).isEqualTo(6);
-        assertThat(strict.lost).extracting(Rejection::reason).containsExactly("no-longer-allowed");
+        assertThat(strict.lost).isEqualTo(1);
+        assertThat(strict.numbers.value("gossip_rejected", "no-longer-allowed")).isEqualTo(1);
         assertThat(strict.state.beginStream()).isEqualTo(6);
-        assertThat(strict.state.haltReason()).isEmpty();
+        assertThat(strict.pipeline.haltReason()).isEmpty();
     }
 
     /** A peer whose verification refuses one block: the first check was another's. */
@@ -115,13 +116,13 @@ class CommitPipelineTest {
     void haltsLoudlyOnAForkAndKeepsServing() {
         ByteString forked = ModelledCrypto.block(
                 Chain.CHANNEL, 1, network.chain.bytes(7).substring(0, 32), List.of(ByteString.copyFromUtf8("fork")));
-        peer.node.execute(() -> peer.state.addDelivered(Chain.verified(Chain.trust(), 1, forked), () -> {}));
+        peer.node.execute(() -> peer.pipeline.addDelivered(Chain.verified(Chain.trust(), 1, forked), () -> {}));
         settle();
         deliver(1, 3);
         settle();
 
         assertThat(peer.height()).isEqualTo(1);
-        assertThat(peer.state.haltReason().orElseThrow()).contains("does not continue our chain");
+        assertThat(peer.pipeline.haltReason().orElseThrow()).contains("does not continue our chain");
         assertThat(peer.numbers.value("gossip_state_blocks_refused", "halted")).isZero();
         Peer asker = network.peer("asker", 1);
         peer.receive(asker, Fetch.request(Chain.CHANNEL, 9, new BlockRange(0, 0)));
@@ -136,7 +137,7 @@ class CommitPipelineTest {
         deliver(1, 5);
         network.time.runFor(Duration.ofSeconds(20));
 
-        assertThat(peer.state.haltReason())
+        assertThat(peer.pipeline.haltReason())
                 .hasValueSatisfying(why -> assertThat(why).contains("no space left on device"));
         assertThat(peer.height()).isEqualTo(1);
 
@@ -148,7 +149,7 @@ class CommitPipelineTest {
         settle();
 
         assertThat(peer.committed).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L);
-        assertThat(peer.state.haltReason()).isEmpty();
+        assertThat(peer.pipeline.haltReason()).isEmpty();
     }
 
     @Test
@@ -157,7 +158,7 @@ class CommitPipelineTest {
         deliver(1, 5);
         settle();
 
-        assertThat(peer.state.haltReason().orElseThrow()).contains("bad-config");
+        assertThat(peer.pipeline.haltReason().orElseThrow()).contains("bad-config");
         assertThat(peer.height()).isEqualTo(5);
     }
 
@@ -192,7 +193,7 @@ class CommitPipelineTest {
                 Meters.NONE,
                 new RejectionLog(peer.node, Meters.NONE));
 
-        assertThatThrownBy(() -> new StateProvider(context, StateConfig.defaults(), empty, peer, peer, true))
+        assertThatThrownBy(() -> new BlockPipeline(context, StateConfig.defaults(), empty, peer))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("mychannel");
     }

@@ -54,7 +54,7 @@ class OrdererLaneTest {
         private void bring() {
             if (!silent && next < HEIGHT) {
                 brought++;
-                late.state.addDelivered(network.chain.block(next++), this::go);
+                late.pipeline.addDelivered(network.chain.block(next++), this::go);
             }
         }
     }

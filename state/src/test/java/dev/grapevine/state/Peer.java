@@ -26,9 +26,10 @@ final class Peer implements ChannelPeers, ConfigurationGate {
     final PkiId id;
     final ModelledCrypto trust = Chain.trust();
     final InMemoryLedger ledger;
-    final StateProvider state;
+    final BlockPipeline pipeline;
+    final StateTransfer state;
     final List<Long> committed = new ArrayList<>();
-    final List<Rejection> lost = new ArrayList<>();
+    int lost;
     final RecordingMeters numbers = new RecordingMeters();
     final SharedBytes waiting = new SharedBytes(MemoryBudget.AMPLE);
     Duration slowness = Duration.ZERO;
@@ -75,12 +76,13 @@ final class Peer implements ChannelPeers, ConfigurationGate {
                 waiting,
                 numbers,
                 new RejectionLog(node, numbers));
-        this.state = new StateProvider(context, config, ledger, this, this, true);
-        state.onCommit(block -> {
+        this.pipeline = new BlockPipeline(context, config, ledger, this);
+        this.state = new StateTransfer(pipeline, this, true);
+        pipeline.onCommit(block -> {
             committed.add(block.number());
             announce();
         });
-        state.onLost(lost::add);
+        pipeline.onLost(() -> lost++);
     }
 
     /** Tells everybody our height, as state info does. */
@@ -102,7 +104,7 @@ final class Peer implements ChannelPeers, ConfigurationGate {
     }
 
     void gossip(long number) {
-        node.execute(() -> state.addGossiped(network.chain.block(number, trust.inForce(Chain.CHANNEL))));
+        node.execute(() -> pipeline.addGossiped(network.chain.block(number, trust.inForce(Chain.CHANNEL))));
     }
 
     @Override
@@ -132,6 +134,7 @@ final class Peer implements ChannelPeers, ConfigurationGate {
             if (refusedConfiguration == null) {
                 trust.configure(Chain.CHANNEL, config.number());
             }
+            pipeline.configurationApplied();
             done.accept(Optional.ofNullable(refusedConfiguration));
         });
     }

@@ -53,7 +53,7 @@ class RangeTableTest {
             public void send(SignedGossipMessage message, PkiId peer) {}
         };
         StateConfig config = StateConfig.defaults();
-        PrematureBlocks premature = new PrematureBlocks(context, buffer, buffer::next, () -> 0);
+        PrematureBlocks premature = new PrematureBlocks(context.waiting());
         Sources sources = new Sources(peers, node);
         return new CatchUp(context, config, peers, buffer, premature, sources, table, new OrdererLane(), size);
     }

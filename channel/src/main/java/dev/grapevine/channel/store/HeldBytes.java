@@ -51,9 +51,4 @@ public final class HeldBytes {
         }
         return item;
     }
-
-    /** The most that should be held on the word of others. */
-    public long limitOfClaims() {
-        return memory.ofEachKind() / 2;
-    }
 }

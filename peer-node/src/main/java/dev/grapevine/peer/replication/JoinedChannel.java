@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NetworkMember;
@@ -12,13 +13,14 @@ import dev.grapevine.node.MemberPorts;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.BlockPipeline;
+import dev.grapevine.state.BlockSource;
 import dev.grapevine.state.CatchUpProgress;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.StateContext;
-import dev.grapevine.state.StateProvider;
+import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.BlockSink;
 import dev.grapevine.state.deliver.DeliverClient;
 import dev.grapevine.state.deliver.OrderingNodes;
@@ -32,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One joined channel: gossip, state transfer, leadership and the ordering service, wired together. On the loop only.
+ * Wires the parts of one joined channel together: the way of its blocks, gossip, state transfer, leadership and the ordering service. On the loop only.
  */
 public final class JoinedChannel {
     private static final Logger log = LoggerFactory.getLogger(JoinedChannel.class);
@@ -44,12 +46,12 @@ public final class JoinedChannel {
     private final Ledger ledger;
     private final GossipChannel gossip;
     private final ConfigurationApplier configuration;
-    private final StateProvider state;
+    private final BlockPipeline blocks;
+    private final StateTransfer state;
     private final VerdictComparison verdicts;
     private final DeliverClient deliver;
     private final Election election;
     private final LeaderWatch leaderWatch;
-    private final HandedBlocks handed;
     private final Map<Long, BlockOrigin> origins = BoundedMap.ofLastPut(ORIGINS);
     private final Listeners<Boolean> leadership = new Listeners<>();
     private final Listeners<VerifiedBlock> arrivals = new Listeners<>();
@@ -63,14 +65,7 @@ public final class JoinedChannel {
         this.id = opened.channel();
         this.ledger = ledger;
         long incarnation = ports.incarnations().next(scheduler.wallNanos());
-        this.gossip = peer.gossipChannels().join(id, opened.joinMessage(), incarnation);
         this.configuration = new ConfigurationApplier(peer, opened);
-        ChannelNeighbours neighbours = new ChannelNeighbours(
-                gossip,
-                ports.self().mspId(),
-                ports.self(),
-                peer.discovery().noticesFailures(),
-                () -> isValid(peer.identities(), ports.self().pkiId()));
         StateContext context = new StateContext(
                 id,
                 scheduler,
@@ -78,13 +73,16 @@ public final class JoinedChannel {
                 peer.waiting(),
                 ports.meters(),
                 peer.gossip().ports().rejections());
-        this.state = new StateProvider(
-                context,
-                peer.settings().state(),
-                ledger,
-                configuration,
-                neighbours,
-                !peer.settings().election().orgLeader());
+        this.blocks = new BlockPipeline(context, peer.settings().state(), ledger, configuration);
+        this.gossip = peer.channelRouter().join(id, opened.joinMessage(), incarnation, blocks);
+        ChannelNeighbours neighbours = new ChannelNeighbours(
+                gossip,
+                ports.self().mspId(),
+                ports.self(),
+                peer.discovery().noticesFailures(),
+                () -> isValid(peer.identities(), ports.self().pkiId()));
+        this.state = new StateTransfer(
+                blocks, neighbours, !peer.settings().election().orgLeader());
         this.verdicts = new VerdictComparison(context, ports.workers(), ledger, neighbours, neighbours::name);
         this.deliver = new DeliverClient(
                 id,
@@ -104,7 +102,6 @@ public final class JoinedChannel {
                 ports.meters());
         this.leaderWatch =
                 new LeaderWatch(peer.discovery(), ports.scheduler(), election::leader, gossip::ownOrganisation);
-        this.handed = new HandedBlocks(id, peer.blocks(), this::add);
         connect(peer);
     }
 
@@ -123,18 +120,24 @@ public final class JoinedChannel {
 
     private void connect(PeerNode peer) {
         gossip.onBlock(this::arrived);
-        gossip.keepsBelow(state::gossipLimit);
+
         gossip.onStateMessage(this::onStateMessage);
         gossip.onStateInfo(neighbour -> state.heightAnnounced(neighbour.ledgerHeight()));
         gossip.onLeadership(message -> election.receive(message.message().getLeadershipMsg()));
-        state.onCommit(block -> gossip.updateLedgerHeight(ledger.height()));
-        state.onCommit(block -> deliver.exists(block.number()));
-        state.onCommit(commits::tell);
-        state.onLost(why -> fetchAgain());
+        blocks.onVerified((source, block) -> {
+            if (source == BlockSource.PROGRAM && !left) {
+                gossip.gossip(block);
+            }
+        });
+        blocks.onCommit(block -> gossip.updateLedgerHeight(ledger.height()));
+        blocks.onCommit(block -> deliver.exists(block.number()));
+        blocks.onCommit(commits::tell);
+        blocks.onLost(this::fetchAgain);
         state.onStranded(this::fetchAgain);
         configuration.onApplied(settings -> gossip.configure(settings.joinMessage()));
         configuration.onApplied(settings -> peer.discovery().connectToAnchors(id, settings.anchors()));
         configuration.onApplied(settings -> gossip.configurationApplied());
+        configuration.onApplied(settings -> blocks.configurationApplied());
         configuration.onApplied(settings -> deliver.configurationApplied());
         configuration.onApplied(configurations::tell);
     }
@@ -142,7 +145,6 @@ public final class JoinedChannel {
     private void arrived(VerifiedBlock block, PkiId from) {
         origins.putIfAbsent(block.number(), new BlockOrigin(BlockOrigin.Way.GOSSIP, from.hex()));
         scheduler.attempt(() -> arrivals.tell(block));
-        state.addGossiped(block);
     }
 
     private void onStateMessage(ReceivedMessage received) {
@@ -168,6 +170,7 @@ public final class JoinedChannel {
         leaderWatch.stop();
         election.stop();
         deliver.stop();
+        blocks.stop();
         state.stop();
     }
 
@@ -236,6 +239,11 @@ public final class JoinedChannel {
         }
 
         @Override
+        public void verify(long number, ByteString block, Runnable whenHeld, Consumer<BlockVerdict> done) {
+            blocks.verify(BlockSource.ORDERING_SERVICE, number, block, whenHeld, done);
+        }
+
+        @Override
         public void ended() {
             state.endStream();
         }
@@ -245,7 +253,7 @@ public final class JoinedChannel {
             orderer()
                     .ifPresent(address -> origins.putIfAbsent(
                             block.number(), new BlockOrigin(BlockOrigin.Way.ORDERING_SERVICE, address)));
-            state.addDelivered(block, whenRoom);
+            blocks.addDelivered(block, whenRoom);
             if (gossiped) {
                 gossip.gossip(block);
             }
@@ -254,6 +262,11 @@ public final class JoinedChannel {
 
     public ChannelId id() {
         return id;
+    }
+
+    /** The way of the channel's blocks. */
+    public BlockPipeline blocks() {
+        return blocks;
     }
 
     public Ledger ledger() {
@@ -302,12 +315,12 @@ public final class JoinedChannel {
 
     /** Why it commits nothing more, such as a fork or a failing disk; empty while it does. */
     public Optional<String> haltReason() {
-        return state.haltReason();
+        return blocks.haltReason();
     }
 
     /** One past the last block that is proven to exist, because it is here or because an ordering node has shown its header. */
     public long provenEnd() {
-        long here = state.verifiedEnd();
+        long here = blocks.verifiedEnd();
         return Long.compareUnsigned(deliver.knownEnd(), here) > 0 ? deliver.knownEnd() : here;
     }
 
@@ -323,24 +336,6 @@ public final class JoinedChannel {
     /** Says which committed chaincodes are installed here. */
     public void updateChaincodes(List<Chaincode> chaincodes) {
         gossip.updateChaincodes(chaincodes);
-    }
-
-    /**
-     * Verifies a block from elsewhere, has it stored when its turn comes, and spreads it.
-     *
-     * @param block a serialised common.Block
-     * @param done told its number, or why it was not taken
-     */
-    public void add(long number, ByteString block, Consumer<Verdict<Long>> done) {
-        handed.take(number, block, done);
-    }
-
-    /** Takes a verified block from elsewhere; stores it and spreads it. */
-    public void add(VerifiedBlock block) {
-        if (!left) {
-            state.addGossiped(block);
-            gossip.gossip(block);
-        }
     }
 
     /** Told of every block that gossip has brought and verified, in the order in which they come. */

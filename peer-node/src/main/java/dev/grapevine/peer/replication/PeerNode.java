@@ -1,7 +1,7 @@
 package dev.grapevine.peer.replication;
 
+import dev.grapevine.channel.ChannelRouter;
 import dev.grapevine.channel.GossipChannel;
-import dev.grapevine.channel.GossipChannels;
 import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /** A member that replicates channels. On the loop only, constructor included. */
 public final class PeerNode extends Member {
-    private final GossipChannels gossipChannels;
+    private final ChannelRouter channelRouter;
     private final PeerPorts ports;
     private final PeerSettings settings;
     private final BlockVerification blocks;
@@ -46,13 +46,13 @@ public final class PeerNode extends Member {
                 ports.member().scheduler(),
                 ports.member().workers(),
                 ports.trust().crypto()::verifyBlock);
-        gossipChannels = new GossipChannels(
-                gossip(), blocks, settings.gossip(), ports.member().memory());
-        gossip().handOn(gossipChannels);
+        channelRouter =
+                new ChannelRouter(gossip(), settings.gossip(), ports.member().memory());
+        gossip().handOn(channelRouter);
         discovery().addListener(new MembershipListener() {
             @Override
             public void joined(NetworkMember member) {
-                gossipChannels.memberAppeared();
+                channelRouter.memberAppeared();
             }
 
             @Override
@@ -83,8 +83,8 @@ public final class PeerNode extends Member {
         return tlsRoots;
     }
 
-    GossipChannels gossipChannels() {
-        return gossipChannels;
+    ChannelRouter channelRouter() {
+        return channelRouter;
     }
 
     /** The ports for streams of ordering services. */
@@ -92,7 +92,6 @@ public final class PeerNode extends Member {
         return new DeliverContext(
                 ports.member().scheduler(),
                 ports.member().workers(),
-                blocks,
                 ports.trust().crypto()::verifyHeader,
                 ports.member().self(),
                 ports.deliverTlsHash(),
@@ -119,7 +118,7 @@ public final class PeerNode extends Member {
     @Override
     public void stop() {
         channels.values().forEach(JoinedChannel::stop);
-        gossipChannels.stop();
+        channelRouter.stop();
         super.stop();
     }
 
@@ -195,6 +194,6 @@ public final class PeerNode extends Member {
 
     /** Gossip in a channel, also in one that was left. */
     public Optional<GossipChannel> gossipChannel(ChannelId id) {
-        return gossipChannels.channel(id);
+        return channelRouter.channel(id);
     }
 }

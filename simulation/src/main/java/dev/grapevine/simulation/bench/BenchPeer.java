@@ -144,7 +144,7 @@ final class BenchPeer {
         if (!(trust.crypto().verifyBlock(Material.CHANNEL, number, block) instanceof BlockVerdict.Verified verified)) {
             throw new IllegalStateException("a block of the scenario is not valid: " + number);
         }
-        calls.await(() -> channel.add(verified.block()));
+        calls.await(() -> channel.blocks().addFromProgram(verified.block()));
     }
 
     /** Writes an entry that all peers share. */

@@ -1,7 +1,9 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
+import java.util.function.Consumer;
 
 /** Where a deliver client's blocks go: the channel's payload buffer. On the loop only. */
 public interface BlockSink {
@@ -21,6 +23,9 @@ public interface BlockSink {
 
     /** Nothing more comes of the stream that was opened. */
     default void ended() {}
+
+    /** Has a block of the stream verified, as {@link dev.grapevine.state.BlockPipeline#verify} describes. */
+    void verify(long number, ByteString block, Runnable whenHeld, Consumer<BlockVerdict> done);
 
     /**
      * Takes a block. It may have come another way in the meantime.

@@ -12,7 +12,7 @@ import org.hyperledger.fabric.protos.common.Status;
 import org.jspecify.annotations.Nullable;
 
 /** One stream from one ordering node, from the signing of the request to its end. Fails at most once, and then is closed. */
-final class BlockStream implements OrdererStream.Listener, Pipeline.Owner {
+final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     /**
      * How long a block may wait for a configuration block before it to be applied. That block was handed over already, so this
      * is a matter of one commit; a stream that waits longer is likely not what it seems.
@@ -21,7 +21,7 @@ final class BlockStream implements OrdererStream.Listener, Pipeline.Owner {
 
     private final ChannelId channel;
     private final OrdererEndpoint endpoint;
-    private final Pipeline pipeline;
+    private final StreamWindow window;
     private final Consumer<VerifiedBlock> onPassed;
     private final Consumer<Failure> onFailure;
     private final Runnable onSkip;
@@ -52,7 +52,7 @@ final class BlockStream implements OrdererStream.Listener, Pipeline.Owner {
             Runnable onSkip) {
         this.channel = channel;
         this.endpoint = endpoint;
-        this.pipeline = new Pipeline(channel, context, sink, first, previousHash, this);
+        this.window = new StreamWindow(context, sink, first, previousHash, this);
         this.onPassed = onPassed;
         this.onFailure = onFailure;
         this.onSkip = onSkip;
@@ -67,7 +67,7 @@ final class BlockStream implements OrdererStream.Listener, Pipeline.Owner {
 
     /** Number of the block that it is to bring next. */
     long next() {
-        return pipeline.next();
+        return window.next();
     }
 
     /** Whether it has been asked for a block and has not brought it yet. */
@@ -78,7 +78,7 @@ final class BlockStream implements OrdererStream.Listener, Pipeline.Owner {
     /** Ends the stream without a word. */
     void close() {
         closed = true;
-        pipeline.close();
+        window.close();
         holding.cancel();
         stream.cancel();
     }
@@ -97,17 +97,12 @@ final class BlockStream implements OrdererStream.Listener, Pipeline.Owner {
         }
     }
 
-    void configurationApplied() {
-        pipeline.configurationApplied();
-        watchHolding();
-    }
-
     @Override
     public void onBlock(ByteString block) {
         if (!closed) {
             handle(() -> {
                 requested = false;
-                pipeline.take(block);
+                window.take(block);
                 requestIfRoom();
             });
         }
@@ -130,10 +125,10 @@ final class BlockStream implements OrdererStream.Listener, Pipeline.Owner {
     }
 
     private void failIfDrained() {
-        if (skipping && !closed && pipeline.isDrained()) {
+        if (skipping && !closed && window.isDrained()) {
             close();
             onSkip.run();
-        } else if (end != null && pipeline.isDrained()) {
+        } else if (end != null && window.isDrained()) {
             failed(end);
         }
     }
@@ -159,10 +154,10 @@ final class BlockStream implements OrdererStream.Listener, Pipeline.Owner {
     }
 
     private void requestIfRoom() {
-        if (closed || end != null || requested || skipping || !pipeline.hasRoom()) {
+        if (closed || end != null || requested || skipping || !window.hasRoom()) {
             return;
         }
-        if (sink.skips(pipeline.next())) {
+        if (sink.skips(window.next())) {
             skipping = true;
             failIfDrained();
         } else {
@@ -172,7 +167,7 @@ final class BlockStream implements OrdererStream.Listener, Pipeline.Owner {
     }
 
     private void watchHolding() {
-        if (closed || !pipeline.isHolding()) {
+        if (closed || !window.isHolding()) {
             holding.cancel();
         } else if (!holding.isSet()) {
             holding.set(

@@ -141,7 +141,7 @@ public final class DeliverClient {
     }
 
     /**
-     * To be called when a configuration block was applied. Blocks that waited for it are verified again; if it changed the
+     * To be called when a configuration block was applied. If it changed the
      * ordering nodes or their trust, the stream is dropped and one of the new ones asked, at once.
      */
     public void configurationApplied() {
@@ -152,8 +152,6 @@ public final class DeliverClient {
             log.info("the ordering nodes of {} have changed", channel);
             backoff.reset();
             connectNow();
-        } else if (session != null) {
-            session.configurationApplied();
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -22,7 +21,7 @@ import dev.grapevine.state.OrdererStream;
 public record DeliverContext(
         Scheduler scheduler,
         Workers workers,
-        BlockVerification blocks,
+
         HeaderCheck headers,
         SigningIdentity self,
         ByteString tlsCertHash,

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.RejectionLog;
@@ -258,7 +257,6 @@ class DeliverClientTest extends DeliverFixture {
         DeliverContext context = new DeliverContext(
                 node,
                 node,
-                new BlockVerification(node, node, crypto::verifyBlock),
                 crypto::verifyHeader,
                 self,
                 ByteString.EMPTY,

@@ -4,17 +4,26 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RecordingMeters;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.state.BlockPipeline;
+import dev.grapevine.state.ConfigurationGate;
+import dev.grapevine.state.InMemoryLedger;
 import dev.grapevine.state.OrdererEndpoint;
+import dev.grapevine.state.StateConfig;
+import dev.grapevine.state.StateContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -29,11 +38,34 @@ class DeliverFixture {
     final SigningIdentity self = ModelledCrypto.identity(ORG, "peer0");
     final ReconfigurableCrypto crypto = new ReconfigurableCrypto(new ModelledCrypto(ORG).join(CHANNEL, ORG));
     final ScriptedOrderers orderers = new ScriptedOrderers(node);
-    final RecordingSink sink = new RecordingSink();
+
     final RecordingMeters metrics = new RecordingMeters();
     final SharedBytes waiting = new SharedBytes(MemoryBudget.AMPLE);
+    long inForce;
     final List<Long> unreachableAt = new ArrayList<>();
     final List<ByteString> chain = ModelledCrypto.chain(CHANNEL, 40, 100);
+    final BlockPipeline pipeline = new BlockPipeline(
+            new StateContext(
+                    CHANNEL,
+                    node,
+                    new BlockVerification(node, node, crypto::verifyBlock),
+                    waiting,
+                    metrics,
+                    new RejectionLog(node, metrics)),
+            StateConfig.defaults(),
+            new InMemoryLedger(node, Duration.ZERO, chain.get(0)),
+            new ConfigurationGate() {
+                @Override
+                public long inForce() {
+                    return inForce;
+                }
+
+                @Override
+                public void apply(VerifiedBlock config, Consumer<Optional<Rejection>> done) {
+                    throw new AssertionError("the sink keeps all blocks");
+                }
+            });
+    final RecordingSink sink = new RecordingSink(pipeline);
     int liars;
     boolean maintenance;
     List<OrdererEndpoint> endpoints = endpoints("a:1", "b:2", "c:3");
@@ -43,7 +75,6 @@ class DeliverFixture {
         DeliverContext context = new DeliverContext(
                 node,
                 node,
-                new BlockVerification(node, node, crypto::verifyBlock),
                 crypto::verifyHeader,
                 self,
                 TLS_HASH,
@@ -64,6 +95,12 @@ class DeliverFixture {
         return Stream.of(addresses)
                 .map(address -> new OrdererEndpoint(address, List.of(ByteString.copyFromUtf8("root of " + address))))
                 .toList();
+    }
+
+    void applyConfiguration(long block) {
+        inForce = block;
+        pipeline.configurationApplied();
+        client.configurationApplied();
     }
 
     void everyOrderer(ScriptedOrderers.Script script) {

@@ -92,7 +92,7 @@ class DeliverVerificationTest extends DeliverFixture {
         assertThat(sink.numbers()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
 
         crypto.except(number -> null);
-        client.configurationApplied();
+        applyConfiguration(5);
         runFor(5);
 
         assertThat(sink.blocks).hasSize(40);
@@ -103,15 +103,14 @@ class DeliverVerificationTest extends DeliverFixture {
     @Test
     void looksAgainWhenTheConfigurationWasAppliedDuringTheVerification() {
         node.setWorkDuration(Duration.ofMillis(100));
-        crypto.except(number -> number == 1 && crypto.verified.size() < 3 ? new BlockVerdict.Premature(0) : null);
-        everyOrderer(serving(chain.subList(0, 2)));
+        crypto.except(number -> number == 2 && crypto.verified.size() < 4 ? new BlockVerdict.Premature(1) : null);
+        everyOrderer(serving(chain.subList(0, 3)));
         client.start();
-        time.runUntil(() -> sink.blocks.size() == 1, Duration.ofSeconds(5));
-
-        client.configurationApplied();
+        time.runUntil(() -> crypto.verified.size() == 3, Duration.ofSeconds(5));
+        applyConfiguration(1);
         runFor(5);
 
-        assertThat(sink.blocks).hasSize(2);
+        assertThat(sink.blocks).hasSize(3);
     }
 
     @Test
@@ -166,7 +165,7 @@ class DeliverVerificationTest extends DeliverFixture {
         runFor(60);
 
         assertThat(sink.numbers()).containsExactly(0L);
-        assertThat(orderers.last().requests).isEqualTo(Pipeline.MAX_BLOCKS);
+        assertThat(orderers.last().requests).isEqualTo(StreamWindow.MAX_BLOCKS);
         sink.full(false);
         runFor(5);
         assertThat(sink.blocks).hasSize(40);

@@ -1,9 +1,13 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.state.BlockPipeline;
+import dev.grapevine.state.BlockSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A sink that keeps what it gets, and may be short of room. */
 final class RecordingSink implements BlockSink {
@@ -13,6 +17,16 @@ final class RecordingSink implements BlockSink {
     private long elsewhereFrom;
     private long elsewhereEnd;
     private long ahead;
+    private final BlockPipeline verifier;
+
+    RecordingSink(BlockPipeline verifier) {
+        this.verifier = verifier;
+    }
+
+    @Override
+    public void verify(long number, ByteString block, Runnable whenHeld, Consumer<BlockVerdict> done) {
+        verifier.verify(BlockSource.ORDERING_SERVICE, number, block, whenHeld, done);
+    }
 
     @Override
     public long next() {

@@ -3,9 +3,9 @@ package dev.grapevine.channel;
 import com.google.protobuf.ByteString;
 import dev.grapevine.channel.store.HeldBytes;
 import dev.grapevine.comm.ReceivedMessage;
-import dev.grapevine.crypto.BlockVerification;
+import dev.grapevine.crypto.BlockEntrance;
 import dev.grapevine.discovery.NodePorts;
-import dev.grapevine.gossip.ChannelGossip;
+import dev.grapevine.gossip.ChannelDispatch;
 import dev.grapevine.gossip.GossipNode;
 import dev.grapevine.gossip.push.PushedMessage;
 import dev.grapevine.proto.ChannelId;
@@ -18,24 +18,20 @@ import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
 /** Gossip in all channels of one node: hands each message to the channel that its MAC or its channel field names. On the loop only. */
-public final class GossipChannels implements ChannelGossip {
+public final class ChannelRouter implements ChannelDispatch {
     private final GossipNode node;
     private final NodePorts ports;
-    private final BlockVerification blocks;
     private final GossipConfig config;
     private final HeldBytes memory;
     private final Map<ByteString, GossipChannel> joined = new LinkedHashMap<>();
     private final UnjoinedStateInfo unjoined;
     private final ChannelDissemination dissemination;
 
-    /**
-     * @param blocks verifies the blocks that come in
-     * @param memory for blocks that are held in case somebody asks
-     */
-    public GossipChannels(GossipNode node, BlockVerification blocks, GossipConfig config, MemoryBudget memory) {
+    /** @param memory for blocks that are held in case somebody asks */
+    public ChannelRouter(GossipNode node, GossipConfig config, MemoryBudget memory) {
         this.node = node;
         this.ports = node.ports();
-        this.blocks = blocks;
+
         this.config = config;
         this.memory = new HeldBytes(memory);
         this.unjoined = new UnjoinedStateInfo(node, config);
@@ -52,8 +48,9 @@ public final class GossipChannels implements ChannelGossip {
      * Joins a channel, also one that was left; configures it if it is joined already.
      *
      * @param incarnation of our state info there, in nanoseconds since the epoch; beyond that of any earlier run
+     * @param blocks verifies and takes the blocks that come in
      */
-    public GossipChannel join(ChannelId id, JoinMessage join, long incarnation) {
+    public GossipChannel join(ChannelId id, JoinMessage join, long incarnation, BlockEntrance blocks) {
         GossipChannel earlier = joined.get(id.bytes());
         if (earlier != null && !earlier.hasLeft()) {
             earlier.configure(join);

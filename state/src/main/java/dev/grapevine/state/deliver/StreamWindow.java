@@ -3,7 +3,6 @@ package dev.grapevine.state.deliver;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,17 +12,16 @@ import org.jspecify.annotations.Nullable;
  * The blocks of one stream between their arrival and the sink: verified side by side on the workers, handed over in order and
  * one at a time.
  *
- * <p>A block that depends on a configuration block before it waits here until that one is applied, and is then verified again.
+ * <p>
  * Bounded by {@link #hasRoom()}, which whoever requests blocks must ask.
  */
-final class Pipeline {
+final class StreamWindow {
     /** Blocks taken from the stream and not yet settled in the sink; enough to keep the workers busy while one commits. */
     static final int MAX_BLOCKS = 8;
 
     /** No further block is asked for while these hold more bytes than this, or than there is memory for. */
     static final long MAX_BYTES = 32L << 20;
 
-    private final ChannelId channel;
     private final DeliverContext context;
     private final BlockSink sink;
     private final Owner owner;
@@ -31,11 +29,10 @@ final class Pipeline {
     private long nextNumber;
     private ByteString lastHash;
     private long bytes;
-    private int configurations;
     private boolean awaitingRoom;
     private boolean closed;
 
-    /** Receives the events of a pipeline. */
+    /** Receives the events of a window. */
     interface Owner {
         /** The sink has got this block. */
         void passed(VerifiedBlock block);
@@ -51,33 +48,16 @@ final class Pipeline {
     }
 
     private static final class Slot {
-        private final long number;
-        private final ByteString block;
-        private int verifiedAt;
+        private boolean held;
         private @Nullable BlockVerdict verdict;
-
-        Slot(long number, ByteString block) {
-            this.number = number;
-            this.block = block;
-        }
-
-        private boolean isHeld() {
-            return verdict instanceof BlockVerdict.Premature;
-        }
     }
 
     /**
      * @param first number of the first block to come
      * @param previousHash header hash of the block before it; empty if it is not known here
      */
-    Pipeline(
-            ChannelId channel,
-            DeliverContext context,
-            BlockSink sink,
-            long first,
-            ByteString previousHash,
-            Owner owner) {
-        this.channel = channel;
+    StreamWindow(DeliverContext context, BlockSink sink, long first, ByteString previousHash, Owner owner) {
+
         this.context = context;
         this.sink = sink;
         this.nextNumber = first;
@@ -104,22 +84,25 @@ final class Pipeline {
 
     /** Whether some block waits for a configuration to be applied. */
     boolean isHolding() {
-        return slots.stream().anyMatch(Slot::isHeld);
+        return slots.stream().anyMatch(slot -> slot.held);
     }
 
     /** Takes the next block of the stream. */
     void take(ByteString block) {
-        Slot slot = new Slot(nextNumber++, block);
+        Slot slot = new Slot();
         slots.add(slot);
         bytes += block.size();
         context.waiting().take(block.size());
-        verify(slot);
+        sink.verify(
+                nextNumber++,
+                block,
+                () -> owner.handle(() -> onHeld(slot)),
+                verdict -> owner.handle(() -> onVerdict(slot, verdict)));
     }
 
-    /** A configuration block was applied: what waited for it is looked at again. */
-    void configurationApplied() {
-        configurations++;
-        slots.stream().filter(Slot::isHeld).toList().forEach(this::verify);
+    private void onHeld(Slot slot) {
+        slot.held = true;
+        owner.settled();
     }
 
     /** Nothing is handed over any more. */
@@ -130,13 +113,6 @@ final class Pipeline {
         bytes = 0;
     }
 
-    private void verify(Slot slot) {
-        slot.verdict = null;
-        slot.verifiedAt = configurations;
-        context.blocks()
-                .verify(channel, 0, slot.number, slot.block, verdict -> owner.handle(() -> onVerdict(slot, verdict)));
-    }
-
     private void onVerdict(Slot slot, BlockVerdict verdict) {
         if (closed) {
             return;
@@ -145,25 +121,12 @@ final class Pipeline {
             owner.failed(Failure.trouble("verification-failed", failed.why()));
         } else if (verdict instanceof BlockVerdict.Refused refused) {
             owner.failed(Failure.badBlock(refused.why()));
-        } else if (verdict instanceof BlockVerdict.Premature premature) {
-            hold(slot, premature);
+        } else if (verdict instanceof BlockVerdict.Premature) {
+            owner.failed(Failure.trouble("configuration-not-applied", "a block could not wait for its configuration"));
         } else {
             slot.verdict = verdict;
+            slot.held = false;
             proceed();
-        }
-    }
-
-    private void hold(Slot slot, BlockVerdict.Premature premature) {
-        if (Long.compareUnsigned(premature.lastConfig(), slot.number) > 0) {
-            owner.failed(Failure.badBlock(new Rejection(
-                    "impossible-last-config",
-                    "block " + slot.number + " names block " + premature.lastConfig()
-                            + " as the configuration it is under")));
-        } else if (slot.verifiedAt != configurations) {
-            verify(slot);
-        } else {
-            slot.verdict = premature;
-            owner.settled();
         }
     }
 

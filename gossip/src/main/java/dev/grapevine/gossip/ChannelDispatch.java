@@ -4,8 +4,8 @@ import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.gossip.push.PushedMessage;
 import java.util.function.Consumer;
 
-/** Gossip in channels, as that of the whole node sees it. On the loop only. */
-public interface ChannelGossip {
+/** Takes over the messages that are about a channel from the gossip of the whole node. On the loop only. */
+public interface ChannelDispatch {
     /** Handles a message or an extension about some channel, whether or not we are in it. */
     void receive(ReceivedMessage received);
 
