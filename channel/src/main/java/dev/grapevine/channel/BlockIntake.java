@@ -178,7 +178,7 @@ final class BlockIntake {
         entrance.addGossiped(block);
     }
 
-    /** Spreads a block of our own, which an ordering service gave us. Whoever comes later asks for what it lacks. */
+    /** Spreads a block of our own, which an ordering service gave us. A peer that appears later asks for the blocks it lacks. */
     void gossip(VerifiedBlock block) {
         if (view.ownOrganisation().all().isEmpty()) {
             store.remember(block.number(), block.headerHash());

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 
 /**
- * Pulls the blocks of a channel's window, by the decimal form of their numbers, within our organisation. We pull
- * from Fabric peers; Grapevine peers tell us themselves what they have, and whoever asks is answered.
+ * Pulls the blocks of a channel's window, by the decimal form of their numbers, within our organisation. We pull from Fabric peers only, since
+ * Grapevine peers announce their blocks; a pull request of any peer is answered.
  *
  * @param offered how many of the newest blocks are offered to those who pull
  */

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * One channel as the spreading of its blocks sees it.
+ * The audience of one channel's blocks: the peers, their heights, and the blocks held for them.
  *
  * @param first knows the first block that is too far ahead of our chain to be kept
  */

@@ -21,7 +21,7 @@ import org.hyperledger.fabric.protos.gossip.StateInfo;
  * share our extensions); those of blocks are drawn once a round for each channel.
  */
 record ChannelDissemination(NodePorts ports, Dissemination dissemination, ChannelRouter channels) {
-    /** Begins a round: the result sends what takes part in it. */
+    /** Begins a round of the push; the result sends one message of that round. */
     Consumer<PushedMessage> round() {
         Map<GossipChannel, List<NetworkMember>> drawn = new LinkedHashMap<>();
         return outgoing -> {
@@ -50,8 +50,8 @@ record ChannelDissemination(NodePorts ports, Dissemination dissemination, Channe
     }
 
     /**
-     * That of a peer that shares our extensions to neighbours, unless some of them must not hear it: then they might not pass it all the way
-     * round.
+     * State info of a peer with our extensions goes to neighbours only, unless some neighbours must not hear it and so could break the relay round
+     * the ring.
      */
     private void sendStateInfo(PushedMessage outgoing) {
         Predicate<NetworkMember> receivers = receiversOfStateInfo(outgoing);

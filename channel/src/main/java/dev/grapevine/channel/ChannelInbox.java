@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 
 /**
- * Where a message that names a channel goes in it, and who may send it.
+ * Dispatches the messages of one channel, and checks that the sender may send each kind.
  *
- * @param state takes what is about state from those who may read the channel
- * @param privateData takes what is about private data from them
+ * @param state takes the state transfer messages of the channel's readers
+ * @param privateData takes the private data messages of the channel's readers
  */
 record ChannelInbox(
         NodePorts ports,

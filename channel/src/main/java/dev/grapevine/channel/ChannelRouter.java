@@ -68,7 +68,7 @@ public final class ChannelRouter implements ChannelDispatch {
         return byName(id.bytes());
     }
 
-    /** To be told when discovery has found somebody alive who was not. */
+    /** Call this when discovery has found a new or revived member. */
     public void memberAppeared() {
         joined.values().forEach(GossipChannel::memberAppeared);
     }

@@ -8,7 +8,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 /**
  * A block that a peer sent and nobody has verified.
  *
- * @param pushed whether it goes on to others once it is verified; pulled blocks do not, as in Fabric
+ * @param pushed whether the block goes on to other peers once verified; pulled blocks do not, as in Fabric
  * @param release lets the link it came on go on
  */
 record ClaimedBlock(

@@ -28,7 +28,7 @@ final class EarlyStateInfo {
     /**
      * @param period between the periodic rounds
      * @param isMissing whether a living member's state info is not here
-     * @param hurries whether it would harm us to wait for what others push
+     * @param hurries whether waiting for pushed state info would harm this peer
      * @param exchange tells others ours and asks for theirs
      */
     EarlyStateInfo(

@@ -147,7 +147,7 @@ public final class GossipChannel {
         earlyStateInfo.look();
     }
 
-    /** Somebody is alive who was not: whatever is missing of the members' state info is asked for soon. */
+    /** A member has appeared, so missing state info is asked for soon. */
     void memberAppeared() {
         earlyStateInfo.look();
     }
@@ -196,7 +196,7 @@ public final class GossipChannel {
         node.push(message, null);
     }
 
-    /** Sends to one member, wherever discovery knows it to be; dropped if it does not. */
+    /** Sends a message to one member; the message is dropped if discovery knows no address. */
     public void send(SignedGossipMessage message, PkiId peer) {
         ports.membership()
                 .lookup(peer)
@@ -225,8 +225,8 @@ public final class GossipChannel {
     }
 
     /**
-     * Our own state info as it is now, also before it is published; for those who ask about us directly (Fabric's
-     * SelfChannelInfo). It is the same message until something changes.
+     * Our current state info, published or not, for service discovery (Fabric's SelfChannelInfo). The message stays the same until its content
+     * changes.
      */
     public SignedGossipMessage ownStateInfo() {
         return own.current();
@@ -273,7 +273,7 @@ public final class GossipChannel {
         stateInfoIntake.judgeAgain();
     }
 
-    /** Tells the others at the next publication and when they ask, and takes no more part in anything else. */
+    /** Announces the leave with the next publication and in answers to pulls, and stops all other gossip in the channel. */
     public void leave() {
         own.leave();
         blockPull.stop();

@@ -60,7 +60,7 @@ public record GossipConfig(
     }
 
     /**
-     * How many blocks are kept for those who ask.
+     * How many blocks are kept for peers that pull.
      *
      * @param spreading whether blocks are spread among Grapevine peers, who may ask for each
      */

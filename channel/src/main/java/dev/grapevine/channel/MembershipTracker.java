@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says in log and metrics who comes into a channel's view and who leaves it. */
+/** Logs and counts the peers that enter and leave a channel's view. */
 final class MembershipTracker {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipTracker.class);
 

@@ -13,12 +13,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the plain Fabric peers of our organisation what they have missed. By themselves they find a gap with a pull, every four
+ * Pushes to the plain Fabric peers of our organisation the blocks that they have missed. By themselves they find a gap with a pull, every four
  * seconds, as long as it is among the newest blocks, and else with their anti-entropy, every ten seconds.
  *
  * <p>One of us looks after each of them. While blocks come it says hello once a second, as for a pull; the digest tells what the plain
- * peer holds, and what was here a second before and is not there is pushed to it, each block once. What is too far back is left to the
- * peer's state transfer, since it takes no old block that is pushed.
+ * peer holds, and what was here a second before and is not there is pushed to it, each block once. Older blocks are left to the peer's state
+ * transfer, since a Fabric peer refuses old pushed blocks.
  */
 final class MissedBlocks {
     /** How long a block may be on its way. */
@@ -70,7 +70,7 @@ final class MissedBlocks {
     /**
      * So many blocks are committed here.
      *
-     * @param look asks those we look after for what they hold
+     * @param look asks the peers that we look after for their digests
      */
     void committed(long newHeight, Runnable look) {
         height = newHeight;

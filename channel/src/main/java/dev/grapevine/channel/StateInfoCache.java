@@ -13,7 +13,7 @@ import org.hyperledger.fabric.protos.gossip.StateInfo;
 
 /**
  * The newest state info of every peer in a channel, our own among them. It has no time to live: an entry stays while
- * discovery knows its peer, alive or dead. What comes in here was verified.
+ * discovery knows its peer, alive or dead. The caller has verified every message.
  */
 final class StateInfoCache {
     /** Bound on the state info kept for one channel. */

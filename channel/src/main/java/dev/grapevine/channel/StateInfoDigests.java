@@ -51,7 +51,7 @@ final class StateInfoDigests {
         this.neighbourhood = ports.neighbourhood();
     }
 
-    /** Asks a neighbour in the channel; if no neighbour is, somebody else of it who shares our extensions. */
+    /** Asks a neighbour in the channel or, failing that, another peer of the channel that speaks our extensions. */
     void ask() {
         neighbourhood
                 .partner(peer -> view.isOfChannel(peer.pkiId()))

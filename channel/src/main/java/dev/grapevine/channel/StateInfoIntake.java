@@ -141,8 +141,8 @@ final class StateInfoIntake {
     }
 
     /**
-     * Judges everything in the cache again, after organisations or policies changed, and removes what no longer passes. What
-     * cannot be judged for want of room goes too: the next pull brings it again.
+     * Judges everything in the cache again, after organisations or policies changed, and removes what no longer passes. State info that finds no
+     * room in the verification queue is dropped too: the next pull brings it again.
      */
     void judgeAgain() {
         cache.removeIf(peer -> !peer.equals(ports.self().pkiId()) && !view.isOfChannel(peer));

@@ -77,14 +77,14 @@ final class StateInfoPublisher {
         return left;
     }
 
-    /** Publishes what changed, if anybody is alive to hear it. */
+    /** Publishes changed state info, if any other peer is alive. */
     void tick() {
         if (dirty && !ports.membership().alive().isEmpty()) {
             publish();
         }
     }
 
-    /** Returns the message that we would publish now. It is signed once for every change, whether it has gone out or not. */
+    /** Returns the message that we would publish now. The message is signed once for every change, published or not. */
     SignedGossipMessage current() {
         if (latest == null) {
             latest = signed();

@@ -49,7 +49,7 @@ final class BlockPass {
         this.reads = new ReadCheck(store, updates.updates());
     }
 
-    /** Takes a genesis block's only entry as it is: whoever joins a channel with it trusts it. */
+    /** Takes a genesis block's only entry unchecked: joining a channel means trusting its genesis block. */
     void acceptGenesis(ByteString entry) {
         TransactionParser.genesisConfiguration(entry)
                 .ifPresent(configuration -> updates.addConfiguration(configuration, new Height(number, 0)));

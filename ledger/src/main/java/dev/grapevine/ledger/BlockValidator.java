@@ -13,7 +13,7 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
- * Decides the blocks of a channel one after the other, as Fabric's committing peers do, and commits what comes of them. One thread at
+ * Decides the blocks of a channel in order, as Fabric's committing peers do, and commits their effects. One thread at
  * a time; {@link #rules} may be asked from any.
  */
 public final class BlockValidator {
@@ -44,7 +44,7 @@ public final class BlockValidator {
      * Decides a block and writes everything that follows from it at once.
      *
      * @param block the next one after those in the store; one that was examined under other rules is examined again
-     * @throws dev.grapevine.ledger.form.UndecidableException if there is no code for what it holds: then the channel ends here
+     * @throws dev.grapevine.ledger.form.UndecidableException if a transaction can be given no code: then the channel ends here
      */
     public ValidatedBlock commit(ExaminedBlock block) {
         BlockPass pass = begin(block.number());

@@ -19,7 +19,7 @@ import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
- * One configuration of a channel, as far as transactions are examined under it. What it has learned of identities ends with it. Safe
+ * One configuration of a channel, as far as transactions are examined under it. The cache of checked identities ends with the configuration. Safe
  * from any thread.
  */
 public final class ChannelRules {

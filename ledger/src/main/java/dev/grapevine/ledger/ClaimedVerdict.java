@@ -43,12 +43,12 @@ public record ClaimedVerdict(ByteString codes, ByteString commitHash) {
                 : ByteString.EMPTY;
     }
 
-    /** In what it differs from our own verdict, a sentence each. What is not claimed, NOT_VALIDATED included, is no difference. */
+    /** The differences between the claim and our own verdict, a sentence each. A missing claim, NOT_VALIDATED included, is no difference. */
     public List<String> differences(ValidatedBlock own) {
         return differences(new ClaimedVerdict(own.codes(), own.commitHash()));
     }
 
-    /** In what it differs from another one. */
+    /** The differences between this claim and another. */
     public List<String> differences(ClaimedVerdict other) {
         List<String> differences = new ArrayList<>();
         for (int index = 0; index < Math.min(codes.size(), other.codes().size()); index++) {

@@ -44,7 +44,7 @@ public final class ValidationRun {
      * Decides the first of those that wait.
      *
      * @throws IllegalArgumentException if it is not the next block of the chain
-     * @throws dev.grapevine.ledger.form.UndecidableException if there is no code for what it holds
+     * @throws dev.grapevine.ledger.form.UndecidableException if a transaction can be given no code
      */
     public ValidatedBlock decide() {
         ChannelRules rules = validator.rules();

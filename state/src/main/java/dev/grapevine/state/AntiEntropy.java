@@ -5,8 +5,8 @@ import dev.grapevine.proto.time.Scheduler;
 
 /**
  * The periodic safety net (fabric-protocol.md 10.4): compares our height with what peers announce every {@code checkInterval} and asks
- * for what is missing, when {@code peer.gossip.state.enabled}; {@link GapRepair} usually was there before. In any case it has the chain
- * go on with what is here.
+ * for what is missing, when {@code peer.gossip.state.enabled}; {@link GapRepair} usually was there before. Every round also resumes the commit
+ * of blocks that are already here.
  */
 final class AntiEntropy {
     private final PeriodicTasks periodic;

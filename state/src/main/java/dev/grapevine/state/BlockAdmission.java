@@ -23,7 +23,7 @@ final class BlockAdmission {
     private final StateConfig config;
     private final PayloadBuffer buffer;
     private final CommitPipeline pipeline;
-    private final OrdererLane lane;
+    private final StreamClaim lane;
     private final ChannelHalt halt;
     private final Meters.Gauge size;
     private final List<Waiting> waiting = new ArrayList<>();
@@ -34,7 +34,7 @@ final class BlockAdmission {
             StateConfig config,
             PayloadBuffer buffer,
             CommitPipeline pipeline,
-            OrdererLane lane,
+            StreamClaim lane,
             ChannelHalt halt) {
         this.context = context;
         this.config = config;
@@ -106,7 +106,7 @@ final class BlockAdmission {
         }
     }
 
-    /** Lets in who waits, as far as there is room. Call it when blocks have left the buffer. */
+    /** Admits waiting blocks of the stream, as far as there is room. Call it when blocks have left the buffer. */
     void roomMade() {
         size.set(buffer.size());
         List<Runnable> admitted = new ArrayList<>();

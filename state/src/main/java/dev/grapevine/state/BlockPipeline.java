@@ -37,7 +37,7 @@ public final class BlockPipeline implements BlockEntrance {
     final PayloadBuffer buffer;
     final PrematureBlocks premature;
     final BlockAdmission admission;
-    final OrdererLane lane = new OrdererLane();
+    final StreamClaim lane = new StreamClaim();
     final ChannelHalt halt;
     private final ConfigurationGate gate;
     private final CommitPipeline commits;

@@ -34,7 +34,7 @@ final class CatchUp {
     private final PrematureBlocks premature;
     private final Sources sources;
     private final RangeTable table;
-    private final OrdererLane lane;
+    private final StreamClaim lane;
     private final BlockSize size;
     private long nextAtFill;
 
@@ -46,7 +46,7 @@ final class CatchUp {
             PrematureBlocks premature,
             Sources sources,
             RangeTable table,
-            OrdererLane lane,
+            StreamClaim lane,
             BlockSize size) {
         this.context = context;
         this.config = config;
@@ -155,7 +155,7 @@ final class CatchUp {
         return nonce;
     }
 
-    /** Takes ranges away from those who are late, and gives up what took too long. */
+    /** Takes ranges away from late sources, and gives up requests that have timed out. */
     void look() {
         long now = context.scheduler().nanoTime();
         for (Fetch fetch : table.fetches()) {

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells how catching up goes: in the log when it begins, every few seconds and when it ends, and in the metrics each second. It
- * begins when the others are {@value #FAR} blocks ahead, and ends when we have what they had said they have.
+ * Tells how catching up goes: in the log when it begins, every few seconds and when it ends, and in the metrics each second. The report begins
+ * when other peers are {@value #FAR} blocks ahead, and ends when we reach the height that they had announced.
  */
 final class CatchUpReport {
     private static final int FAR = 100;

@@ -39,7 +39,7 @@ final class ChannelHalt {
         }
     }
 
-    /** Something keeps the channel from its work that is tried again. */
+    /** Notes an obstacle that may pass, such as a failing disk. */
     void meanwhile(String why) {
         if (obstacle == null) {
             log.error("channel {} stands still, and tries again: {}", channel, why);
@@ -47,7 +47,7 @@ final class ChannelHalt {
         obstacle = why;
     }
 
-    /** It does its work again. */
+    /** Notes that the obstacle has passed. */
     void over() {
         if (obstacle != null) {
             log.info("channel {} goes on", channel);
@@ -55,7 +55,7 @@ final class ChannelHalt {
         }
     }
 
-    /** Only the first reason counts; what fails afterwards follows from it. */
+    /** Halts the channel for good. Only the first reason counts, since later failures follow from it. */
     void because(String why) {
         if (reason == null) {
             reason = why;

@@ -16,10 +16,10 @@ public interface ChannelPeers {
      */
     record Candidate(PkiId pkiId, long height, long first, boolean ownOrganisation, int revision) {}
 
-    /** All of them, in an order that is the same in every run. */
+    /** All peers, in an order that is the same in every run. */
     List<Candidate> peers();
 
-    /** Those of them that say to have more than so many blocks. */
+    /** The peers that announce more than so many blocks. */
     default List<Candidate> above(long height) {
         return peers().stream()
                 .filter(peer -> Long.compareUnsigned(peer.height(), height) > 0)

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 /**
  * Takes blocks from the buffer to the ledger, strictly in order (Fabric's deliverPayloads and the block store's rules).
  *
- * <p>Several appends are under way at once, so that the ledger can cover them with one sync. A configuration block goes alone:
- * when all before it is durable it is applied, then appended, and when it is durable the next one goes on. A block that was
+ * <p>Several appends are under way at once, so that the ledger can cover them with one sync. A configuration block goes alone: it is applied
+ * once all earlier blocks are durable, then appended, and the next block waits until it is durable too. A block that was
  * verified under an older configuration than the one in force is verified again first.
  *
  * <p>What the ledger could not store it is given again, after a pause that grows. Whether a block is durable is for the ledger's height to

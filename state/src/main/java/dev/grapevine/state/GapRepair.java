@@ -24,10 +24,10 @@ final class GapRepair {
     private final PayloadBuffer buffer;
     private final Sources sources;
     private final CatchUp catchUp;
-    private final OrdererLane lane;
+    private final StreamClaim lane;
     private final PushDelay delay;
     private final ChannelHalt halt;
-    private final Notices notices = new Notices();
+    private final GapSightings notices = new GapSightings();
     private final Alarm alarm;
     private long ripe;
     private long nextBefore;
@@ -40,7 +40,7 @@ final class GapRepair {
             PayloadBuffer buffer,
             Sources sources,
             CatchUp catchUp,
-            OrdererLane lane,
+            StreamClaim lane,
             PushDelay delay,
             ChannelHalt halt) {
         this.scheduler = scheduler;
@@ -78,7 +78,7 @@ final class GapRepair {
         notices.noticedAt(number).ifPresent(at -> delay.pushedAfter(now - at));
     }
 
-    /** Something may be missing: looks for it now. */
+    /** Looks for missing blocks now. */
     void look() {
         notice(knownEnd());
         work();

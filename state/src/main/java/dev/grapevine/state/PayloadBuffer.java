@@ -18,7 +18,7 @@ final class PayloadBuffer {
     /** The results of adding a block. */
     enum Push {
         ADDED,
-        /** It has gone to the ledger already. */
+        /** The block has gone to the ledger already. */
         OLD,
         DUPLICATE,
         TOO_FAR_AHEAD,

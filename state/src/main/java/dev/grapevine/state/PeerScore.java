@@ -3,7 +3,7 @@ package dev.grapevine.state;
 import java.time.Duration;
 
 /**
- * How well a peer kept what it announced. Who stays silent rests for up to four seconds before it is asked again, who lies for up
+ * How well a peer has kept its announcements. Who stays silent rests for up to four seconds before it is asked again, who lies for up
  * to a minute; and of those who do not rest, the ones that failed less are asked first. So an inflated height costs a small
  * message now and then, and bad luck is soon forgiven.
  */
@@ -20,17 +20,17 @@ final class PeerScore {
     private int failures;
     private long restUntil;
 
-    /** It gave what it was asked for. */
+    /** The peer sent the requested blocks. */
     void delivered() {
         failures = Math.max(0, failures - 1);
     }
 
-    /** It gave nothing, or not in time. */
+    /** The peer sent nothing, or answered too late. */
     void silent(long now) {
         fail(1, LONGEST_AFTER_SILENCE, now);
     }
 
-    /** It gave what was not asked for, or is not true. */
+    /** The peer sent blocks that were not requested or failed verification. */
     void lied(long now) {
         fail(WEIGHT_OF_A_LIE, LONGEST_AFTER_LIES, now);
     }

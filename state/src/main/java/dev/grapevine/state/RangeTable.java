@@ -80,7 +80,7 @@ final class RangeTable {
         return verifying.stream().anyMatch(range -> range.contains(number));
     }
 
-    /** Their verification is over; what did not pass it is missing again. */
+    /** The verification of a range is over; blocks that failed it are missing again. */
     void verified(BlockRange range) {
         verifying.remove(range);
     }

@@ -3,7 +3,7 @@ package dev.grapevine.state;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 
-/** A peer that blocks are fetched from: what it owes us, how it behaved, and how fast it is. */
+/** A peer that blocks are fetched from, with its open requests, its score and its speed. */
 final class Source {
     /** A request is for about what the source brings in this time, so that no range is stuck with it for long. */
     private static final double SLICE_NANOS = Duration.ofMillis(125).toNanos();
@@ -47,7 +47,7 @@ final class Source {
         return requests;
     }
 
-    /** Of those, how many are later than they should be. */
+    /** The number of open requests that are overdue. */
     int overdue() {
         return overdue;
     }
@@ -94,7 +94,7 @@ final class Source {
         }
     }
 
-    /** Whether it is known how fast it is. */
+    /** Whether the peer's speed is known. */
     boolean isMeasured(long now) {
         return throughput.isKnown(now);
     }
@@ -104,12 +104,12 @@ final class Source {
         return throughput.isKnown(now) ? throughput.bytesPerNano() : otherwise;
     }
 
-    /** Nanoseconds until it would have brought this many bytes on top of what it owes. */
+    /** Nanoseconds until the peer would have brought this many bytes on top of its open requests. */
     double completion(long bytes, double bytesPerNano) {
         return (bytesAsked + bytes) / bytesPerNano;
     }
 
-    /** Blocks to ask for in one request, of those it may be asked for. */
+    /** The number of blocks to ask for in one request, at most {@code longest}. */
     int length(int longest, long meanBytes, long now) {
         double slice = throughput.isKnown(now)
                 ? throughput.bytesPerNano() * SLICE_NANOS / meanBytes

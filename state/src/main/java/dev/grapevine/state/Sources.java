@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The peers blocks can be fetched from. The next range goes to the one that will have brought it first, measured by what it owes
- * and how fast it was; of those unknown, ours before those of other organisations, and by lot among equals. Each failure
+ * The peers blocks can be fetched from. The next range goes to the source that will bring it first, judged by open requests and speed. Among
+ * unmeasured sources our own organisation's come first, and the lot decides among equals. Each failure
  * and each late answer counts like half the speed.
  */
 final class Sources {
@@ -68,8 +68,8 @@ final class Sources {
     }
 
     /**
-     * Chooses the source to ask for block {@code number} and those after it: none if nobody has it, or if whoever would bring it first owes us
-     * enough already.
+     * Chooses the source to ask for block {@code number} and the following blocks: none if no peer has the block, or if the fastest source has
+     * enough open requests.
      *
      * @param bytes about how many will be asked for
      */

@@ -83,7 +83,7 @@ final class StateServer {
                 ? next.request().getEndSeqNum()
                 : top;
         boolean isLong = next.request().getEndSeqNum() - first > config.batchSize();
-        // It takes memory as the blocks of one more channel would.
+        // An answer takes memory as the blocks of one more channel would.
         long most = isLong
                 ? LONG_RESPONSE_BYTES
                 : Math.min(MAX_RESPONSE_BYTES, context.waiting().limit(0));

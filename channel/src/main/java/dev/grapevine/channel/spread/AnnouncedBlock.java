@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A block that others say they have, or whose copy is being verified. */
+/** A block that other peers have announced, or of which a copy is being verified. */
 final class AnnouncedBlock {
     private static final int MAX_SOURCES = 8;
     private static final int MAX_HANDED = 16;
@@ -94,19 +94,19 @@ final class AnnouncedBlock {
         sources.remove(peer);
     }
 
-    /** The next one to ask; null if there is none left. */
+    /** The next peer to ask; null if no peer is left. */
     @Nullable
     PkiId nextSource() {
         asked = null;
         return sources.peek();
     }
 
-    /** Whether one more peer may be asked that has announced nothing; counts it. */
+    /** Whether one more peer that has not announced the block may be asked; counts the guess. */
     boolean mayGuess() {
         return isAnnounced() && guesses++ < MAX_GUESSES;
     }
 
-    /** Marks that it was waited for in vain: what should have brought it has failed. */
+    /** Marks the block as overdue: the tree should have brought it by now. */
     void seek() {
         sought = true;
     }

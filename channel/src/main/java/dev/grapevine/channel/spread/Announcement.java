@@ -15,8 +15,8 @@ record Announcement(SpreadContext context, BlockName name, long place) {
     private static final int DISTANCES = 3;
 
     /**
-     * Tells some peers, each a large power of two of steps away: they are linked, as they probe each other, and so far off that
-     * one who lacks the block because a copy was lost has it told by others than those who lack it with him.
+     * Announces the block to some peers, each a large power of two of steps away. Such peers are linked, since they probe each other, and are far
+     * enough apart that a lost copy does not cut off a peer together with its informants.
      */
     void tell(Predicate<PkiId> lacking) {
         PeerRing ring = context.capable().get();
@@ -32,7 +32,7 @@ record Announcement(SpreadContext context, BlockName name, long place) {
         }
     }
 
-    /** Tells the one to whom our next block goes first, so that there is a link by then. */
+    /** Announces the block to the first receiver of our next block, so that the link exists by then. */
     void prepareNext() {
         PeerRing ring = context.capable().get();
         PkiId next = ring.find(ring.place(BlockName.start(name.number() + 1)) - 1, 1, any -> true);

@@ -85,7 +85,7 @@ final class Assignment {
         return route;
     }
 
-    /** A peer asks for the block: if it is the one this was offered to last, it gets it with its part of the ring. */
+    /** Answers a request for the block. The peer that got the last offer receives the block together with its part of the ring. */
     boolean answer(PkiId peer) {
         if (!isWith(peer)) {
             return false;

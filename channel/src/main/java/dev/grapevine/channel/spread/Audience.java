@@ -25,7 +25,7 @@ public interface Audience {
     /** Peers with whom there is a link anyway, of which everybody has about as many: our neighbours on the ring of probes. */
     List<PkiId> neighbours();
 
-    /** Blocks a peer says it has; 0 if it has said nothing. */
+    /** The height that a peer has announced; 0 if it has announced none. */
     long heightOf(PkiId peer);
 
     /** A peer itself says how many blocks it has. */

@@ -19,8 +19,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks we have heard of and do not have. One that is only announced is waited for, since the tree is probably bringing
- * it; one that is offered is asked for at once. Who does not answer in time is followed by another who has announced it. A
+ * The blocks we have heard of and do not have. An announced block is waited for, since the tree is probably bringing it; an offered block is
+ * asked for at once. When a peer does not answer in time, the next peer that announced the block is asked. A
  * false announcement costs a small entry and a request to the liar, and keeps nobody else's block from coming.
  */
 final class BlockFetcher {
@@ -45,7 +45,7 @@ final class BlockFetcher {
     /**
      * A peer says that it has a block.
      *
-     * @param offer what it wants us to take over with it; null if nothing
+     * @param offer the part of the ring that the sender wants us to take over; null for none
      */
     void announced(BlockName block, PkiId by, @Nullable Route offer) {
         AnnouncedBlock want = find(block, by);
@@ -165,7 +165,7 @@ final class BlockFetcher {
         want.alarm().set(late, () -> another(want));
     }
 
-    /** A block was verified: what was known of it, if anything. Others of its number are lies. */
+    /** A block was verified; returns the record of its announcements, if there is one. Others of its number are lies. */
     Optional<AnnouncedBlock> verified(BlockName block) {
         Optional<AnnouncedBlock> found = Optional.ofNullable(wants.get(block));
         removeIf(number -> number == block.number());

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A block comes with an interval of the ring for which the receiver answers; once it is verified, the receiver divides the
  * interval among those in it and sends each of them the block with a share, says to whom it had the block from that it has
- * it, and tells some others a moment later. A peer that was told of a block and does not get it asks for it, and then looks
- * whether others lack it too.
+ * it, and tells some others a moment later. A peer that hears of a block and does not receive it asks for the block, and then checks whether
+ * other peers lack it too.
  */
 public final class BlockSpread {
     /** A peer that is taken for silent too early is offered the block once more, which is a small message. */
@@ -103,7 +103,7 @@ public final class BlockSpread {
      * @param size of its message, in bytes
      * @param from whose copy it was
      * @param route that came with that copy; null if none
-     * @param pushed whether it goes on to others if it came without a route
+     * @param pushed whether a block that came without a route goes on to other peers
      */
     public void verified(BlockName block, int size, PkiId from, @Nullable Route route, boolean pushed) {
         // Others may have been too many to remember, or this one too far ahead of us: then the copy itself is all we
@@ -150,7 +150,7 @@ public final class BlockSpread {
         });
     }
 
-    /** Called when a peer has sent something as a block that is none. */
+    /** Called when a peer has sent a block that failed verification. */
     public void refused(BlockName block, PkiId from) {
         wants.refused(block, from);
     }

@@ -41,11 +41,10 @@ final class Forwarding {
     }
 
     /**
-     * Takes responsibility for a part of the ring: divides it among those in it that speak our extensions, each of whom answers
-     * for a share. Whoever has only Fabric peers left in his part sends to them himself, to as many as Fabric would; they push on.
-     *
-     * <p>Our own place divides it first: so no share has a place of somebody who has handed the block down to it, and nobody
-     * gets the block back from below. A part we answer for already is not divided again.
+     * Takes responsibility for a part of the ring and divides it into shares, one for each of some peers in it that speak our extensions. A peer
+     * whose part holds only Fabric peers sends to as many of them as Fabric would, and they push the block on. <p>The part is first cut at our own
+     * place, so that no share contains a peer further up the tree and no peer gets the block back from below. A part we answer for already is not
+     * divided again.
      *
      * @param sparse whether most of them have the block
      */
@@ -54,8 +53,8 @@ final class Forwarding {
     }
 
     /**
-     * Takes over a part with a block that we have from elsewhere. Who in it has the block is not known, unless most do: then those that lack it
-     * ask for it, but for the Fabric peers, which do not hear of it.
+     * Takes over a part with a block that we have from elsewhere. Nobody knows which peers of the part have the block. If most do, the rest ask
+     * for it themselves, except Fabric peers, which hear no announcements.
      */
     void takeOver(RingInterval interval, boolean sparse) {
         if (sparse) {
@@ -143,7 +142,7 @@ final class Forwarding {
                 .toList();
     }
 
-    /** To as many as Fabric would send it to, since they push it on themselves. */
+    /** Sends the block to as many Fabric peers as Fabric would, since they push it on themselves. */
     private void sendToPlain(RingInterval interval) {
         PeerSelection.pick(
                         lacking(interval, context.plain().get()),
@@ -179,8 +178,8 @@ final class Forwarding {
     }
 
     /**
-     * Takes a block that came without a route, from a Fabric peer: it is offered to the one who is to spread it, the first where it
-     * begins. Many may get it this way at the same time, and all choose the same one.
+     * Takes a block that a Fabric peer sent without a route, and offers it to the peer that is to spread it: the first peer at the block's
+     * starting place on the ring. Many may get it this way at the same time, and all choose the same one.
      */
     void handOver() {
         RingInterval before =
@@ -195,7 +194,7 @@ final class Forwarding {
         }
     }
 
-    /** Whether anybody who spreads blocks along the tree is known to have it. */
+    /** Whether some peer that spreads along the tree is known to have the block. */
     boolean isOnTree() {
         return context.capable().get().containsAny(holders);
     }
@@ -246,7 +245,7 @@ final class Forwarding {
         send(peer, route(RingInterval.NONE, false));
     }
 
-    /** Tells some others that we have it; see {@link Announcement}. */
+    /** Announces the block to some peers; see {@link Announcement}. */
     void announce() {
         Announcement announcement = new Announcement(context, name, place);
         announcement.tell(peer -> !hasBlock(peer));
@@ -276,7 +275,7 @@ final class Forwarding {
                         () -> context.drop().accept("block-no-longer-held"));
     }
 
-    /** Those to whom we have handed the block itself. */
+    /** The peers to which we have sent the block itself. */
     Set<PkiId> takers() {
         return copies.keySet();
     }

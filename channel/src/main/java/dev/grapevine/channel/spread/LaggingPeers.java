@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Peers that said they are too far behind to keep what is new. They are left in peace for a while, then offered a block: who
- * asks for it is behind no more. Until then they stand at the head of a part of the ring only if there is nobody else. It
+ * Peers that said they are too far behind to keep new blocks. Such a peer is left alone for a while and then offered a block; asking for that
+ * block shows that the peer has caught up. Until then they stand at the head of a part of the ring only if there is nobody else. It
  * is always a peer's own word, so a lie harms only the liar.
  */
 final class LaggingPeers {
-    /** Peers remembered; of one that is not, another block is refused. */
+    /** The most peers that are remembered; a forgotten peer just refuses one more block. */
     private static final int MOST = 1024;
 
     /** How long a peer is offered nothing: an offer and its answer cost little, and one that is level again misses no more than this. */

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Peers on the ring on which blocks are spread. They stand in the order of their PKI-IDs, which are hashes; as that is the
- * order in which they probe each other, most of those to whom a block goes on are linked already.
+ * Peers on the ring on which blocks are spread. Peers stand in the order of their PKI-IDs, which are hashes. Peers probe each other in the
+ * same order, so most receivers of a block are linked already.
  */
 final class PeerRing {
     private final List<Placed> placed = new ArrayList<>();
@@ -55,7 +55,7 @@ final class PeerRing {
         return inside;
     }
 
-    /** The first for whom something holds, from so many steps after a place on; null if there is none. */
+    /** The first peer that meets a condition, from so many steps after a place on; null if no peer does. */
     @Nullable
     PkiId find(long place, int steps, Predicate<PkiId> condition) {
         int first = from(place + 1) + steps - 1;

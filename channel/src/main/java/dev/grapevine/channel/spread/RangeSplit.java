@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
 /**
- * Divides an interval among the peers in it. The chunks cover exactly the interval, whoever is in it: so a peer that the one
- * who divides does not know is still in somebody's chunk.
+ * Divides an interval among the peers in it. The chunks cover the interval exactly, so a peer that the divider does not know still falls into
+ * some chunk.
  */
 final class RangeSplit {
     record Placed(NetworkMember member, long position) {}

@@ -6,7 +6,7 @@ import dev.grapevine.proto.extension.Route;
  * A part of the ring on which the peers are placed ({@link PeerRing}): the places from {@code first} on, as unsigned numbers, of which the first
  * follows the last.
  *
- * @param length of it, unsigned; so it can be the whole ring but one place
+ * @param length of the interval, unsigned: at most the whole ring but one place
  */
 record RingInterval(long first, long length) {
     static final RingInterval NONE = new RingInterval(0, 0);

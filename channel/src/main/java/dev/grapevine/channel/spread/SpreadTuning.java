@@ -10,11 +10,11 @@ public final class SpreadTuning {
      */
     public static final int AHEAD = 256;
 
-    /** Blocks that are held for those who ask, as far as there is memory for them. */
+    /** Blocks that are held for peers that ask, memory permitting. */
     public static final int HELD = 64;
 
     /**
-     * Peers a block is sent to by one that passes it on. With hops of latency L and a time S to send one copy, a network of N peers is
+     * The number of peers to which a peer passes a block on. With hops of latency L and a time S to send one copy, a network of N peers is
      * reached in about log(N) / log(FAN_OUT) · (L + FAN_OUT · S / 2); 4 is near the least for blocks of 100 KB on 100 Mbit/s. More makes
      * the load of one block more uneven, which evens out over many.
      */
@@ -44,7 +44,7 @@ public final class SpreadTuning {
     /** Blocks heard of and not yet here, remembered at once. */
     static final int WANTED = 512;
 
-    /** Of them, by one peer's word. */
+    /** The most wanted blocks that one peer's announcements can cause. */
     static final int WANTED_PER_PEER = 256;
 
     /** Blocks whose acknowledgements are awaited, or that may still be asked of us. */

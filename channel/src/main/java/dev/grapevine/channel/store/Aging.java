@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * The two deadlines of everything that is stored: after the time to live it is hidden, after twice that it is forgotten.
- * In between it still counts when something new is compared with it (Fabric's message store). Age counts from insertion, so
+ * In between, an expired message still counts when a new message is compared with it (Fabric's message store). Age counts from insertion, so
  * the first in is the first due, and one timer suffices; there is none while nothing is stored.
  */
 final class Aging<K> {

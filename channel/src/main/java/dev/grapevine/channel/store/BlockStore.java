@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The window of the newest blocks, for those who ask and against duplicates. A block leaves the window when one comes that is
+ * The window of the newest blocks, kept to answer requests and to recognise duplicates. A block leaves the window when one comes that is
  * further ahead than the window is wide; after its time to live, or when it is not among the newest that are held, only the memory
  * of it stays: it is offered no more, but not taken again either.
  */

@@ -5,8 +5,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * What all channels of a node hold in case it is asked for or of use later. When that is more than there is memory for, the oldest goes,
- * whichever channel has it: so busy ones take over what idle ones had. On the loop only.
+ * Accounts for the blocks that all channels of a node keep for later requests. Over the budget the oldest block of any channel goes, so busy
+ * channels take over the memory of idle ones. On the loop only.
  */
 public final class HeldBytes {
     private final MemoryBudget memory;
@@ -17,7 +17,7 @@ public final class HeldBytes {
         this.memory = memory;
     }
 
-    /** Something that is held. */
+    /** The account of one held item. */
     public final class Item {
         private final long size;
         private final Runnable forget;
@@ -27,7 +27,7 @@ public final class HeldBytes {
             this.forget = forget;
         }
 
-        /** It is held no more. */
+        /** Ends the item's claim on the memory. */
         public void release() {
             if (items.remove(this)) {
                 bytes -= size;
@@ -38,7 +38,7 @@ public final class HeldBytes {
     /**
      * Holds something, if need be alone.
      *
-     * @param forget run if it has to go for something newer
+     * @param forget run if the item has to give way to a newer one
      */
     public Item hold(long size, Runnable forget) {
         Item item = new Item(size, forget);

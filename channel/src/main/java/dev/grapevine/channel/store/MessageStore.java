@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class MessageStore<K> {
     /** The results of adding a message. */
     public enum Outcome {
-        /** It is stored, and what it makes obsolete is gone. */
+        /** The message is stored, and the messages that it makes obsolete are gone. */
         ADDED,
         /** The same or a newer one is remembered already. */
         STALE,

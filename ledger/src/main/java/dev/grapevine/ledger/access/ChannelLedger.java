@@ -18,9 +18,9 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
 /**
  * The ledger of one channel, to be read by programs: its keys, its transactions, and what comes.
  *
- * <p>Questions never wait; they return futures. Those about keys are answered from the state after the last block. They fail with an {@link
- * IllegalStateException} that says why if this peer has no such state: the channel needs something that it cannot validate, or the state
- * is being computed from blocks that were there before. Keys of private collections are not kept in the clear and cannot be asked for.
+ * <p>Questions never wait; they return futures. Those about keys are answered from the state after the last block. Questions fail with an
+ * {@link IllegalStateException} that names the cause if this peer has no such state: the channel needs a validation that this peer lacks, or
+ * the state is being computed from stored blocks. Keys of private collections are not kept in the clear and cannot be asked for.
  *
  * <p>Streams begin at any place of the chain and go on with what is committed later. They deliver in order, leave nothing out, and read
  * no faster than their subscriber asks for more. A {@link Checkpoint} takes a program on where it ended:
@@ -47,7 +47,8 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * });
  * }</pre>
  *
- * <p>Subscribers run on the executor that the stream was asked for with, one call at a time. They may wait there; nothing else does. The
+ * <p>Subscribers run on the executor that the stream was asked for with, one call at a time. Callers' code may block there without holding up
+ * the node. The
  * blocks are read there as well, so it must not be one that runs tasks at once on the calling thread.
  *
  * <p>Safe from any thread.

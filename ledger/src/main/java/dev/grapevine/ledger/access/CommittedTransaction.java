@@ -8,12 +8,12 @@ import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
- * A transaction of a block. Blocks hold invalid ones, too: only one with the code VALID has written what it lists. What a malformed one
- * lacks is empty here.
+ * A transaction of a block. Blocks hold invalid transactions too: only a transaction with the code VALID has made the writes that it lists.
+ * The missing parts of a malformed transaction are empty here.
  *
  * @param place its block and its position there
  * @param id its id; empty if it has none
- * @param code what this peer thinks of it; NOT_VALIDATED in a channel that it cannot validate
+ * @param code this peer's verdict; NOT_VALIDATED in a channel that the peer cannot validate
  * @param timestamp when it was made, as its creator says
  * @param creator the client that submitted it
  * @param chaincode the chaincode that was invoked; empty for a configuration of the channel
@@ -45,7 +45,7 @@ public record CommittedTransaction(
      */
     public record Creator(String organisation, String certificate) {}
 
-    /** Whether it has taken effect. */
+    /** Whether the transaction has taken effect. */
     public boolean isValid() {
         return code == TxValidationCode.VALID;
     }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One subscriber's way through a chain. A demand or a new block wakes it; then it runs on the executor, on one thread at a time, until
- * it has to wait again. It holds the elements of one block.
+ * One subscriber's way through a chain. A demand or a new block wakes the reader, which then runs on the executor, on one thread at a time,
+ * until it has to wait again. The reader holds the elements of one block.
  */
 final class StreamReader<T> implements Flow.Subscription {
     private static final Logger log = LoggerFactory.getLogger(StreamReader.class);

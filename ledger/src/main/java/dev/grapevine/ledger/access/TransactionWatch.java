@@ -23,7 +23,7 @@ final class TransactionWatch {
         ledger.onChange(this::giveUp);
     }
 
-    /** Done when a transaction of this id is committed from now on. It is forgotten when somebody else completes or cancels it. */
+    /** Done when a transaction of this id is committed from now on. The watch ends when the caller completes or cancels the future. */
     CompletableFuture<TransactionStatus> await(String id) {
         CompletableFuture<TransactionStatus> status = new CompletableFuture<>();
         Awaited entry = new Awaited(ByteString.copyFromUtf8(id), status);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A block on its way to the disk.
  *
  * @param examined the part of its validation that needs no state; null if nobody has begun with it
- * @param done who wants to know when it is there
+ * @param done told when the block is durable
  */
 record Append(
         VerifiedBlock block, @Nullable CompletableFuture<ExaminedBlock> examined, Consumer<@Nullable Throwable> done) {

@@ -20,6 +20,6 @@ interface BlockWriter {
         return 0;
     }
 
-    /** Tells others what has been done; all of it is durable now. */
+    /** Tells listeners of the work done so far, all of which is durable now. */
     default void publish() {}
 }

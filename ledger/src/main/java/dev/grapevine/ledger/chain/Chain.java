@@ -9,7 +9,7 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 
 /**
- * A chain as its readers see it: what is durable, in the form in which it is served. Every method reads from disk and blocks
+ * A chain for readers: the durable blocks, in the form in which they are served. Every method reads from disk and blocks
  * its thread; any thread may call, the node's loop should not.
  *
  * <p>All methods throw {@link LedgerException} if the disk fails or what it holds is damaged, and {@link

@@ -42,7 +42,7 @@ abstract class ChainDatabase implements AutoCloseable {
     /**
      * Looks at the chain in a database that was just opened.
      *
-     * @param upgraded whether it was one of an earlier version
+     * @param upgraded whether an earlier version wrote the database
      * @param noted how many blocks were durable when it was last synced
      * @throws LedgerException if the chain has lost some of them
      */
@@ -68,7 +68,7 @@ abstract class ChainDatabase implements AutoCloseable {
     }
 
     /**
-     * Opens the database anew: after an error of the disk it takes nothing more. Readers keep what they have until the disk takes files again.
+     * Opens the database anew: after an error of the disk it takes nothing more. Readers keep the old database until the disk takes files again.
      *
      * @throws LedgerException if the disk still fails
      */
@@ -111,7 +111,7 @@ abstract class ChainDatabase implements AutoCloseable {
         }
     }
 
-    /** Something that is done with the open database. */
+    /** An action on the open database. */
     interface Use<T> {
         T with(RocksTables open) throws RocksDBException;
     }
@@ -178,7 +178,7 @@ abstract class ChainDatabase implements AutoCloseable {
         }
     }
 
-    /** Something that is written, all of it or nothing. */
+    /** A change that is written completely or not at all. */
     interface Change {
         void put(RocksTables open, WriteBatch batch) throws RocksDBException;
     }
@@ -201,8 +201,8 @@ abstract class ChainDatabase implements AutoCloseable {
     }
 
     /**
-     * Makes a database of its own, equal to this one as it is now, while nobody writes. Its files are links to those here, so that it takes
-     * neither time nor space while they stay as they are. {@link DatabaseCopy#complete} is to be called before it is opened.
+     * Makes a database of its own, equal to this one as it is now, while nobody writes. The copy's files are hard links, so copying takes neither
+     * time nor space while the files stay unchanged. Call {@link DatabaseCopy#complete} before opening the copy.
      */
     void copyTo(Path copy) {
         use(open -> {

@@ -7,7 +7,7 @@ import com.google.protobuf.ByteString;
  *
  * @param height number of blocks durably stored
  * @param currentHash header hash of the last of them; empty for an empty chain
- * @param previousHash header hash of the one before it; empty where there is none
+ * @param previousHash header hash of the block before the last; empty if there is no such block
  */
 public record ChainInfo(long height, ByteString currentHash, ByteString previousHash) {
     /** Of a chain without blocks. */

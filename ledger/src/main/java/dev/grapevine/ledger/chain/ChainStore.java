@@ -19,7 +19,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
-/** One chain's blocks, the indexes over them, and what is noted of it. */
+/** One chain's blocks, the indexes over them, and the notes about the chain. */
 final class ChainStore extends ChainDatabase {
     private ChainInfo base = ChainInfo.NONE;
     private long height;

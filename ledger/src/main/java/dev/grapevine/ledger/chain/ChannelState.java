@@ -53,7 +53,7 @@ public final class ChannelState {
         return store.betweenCommits(() -> question.apply(new Definitions(store, config)));
     }
 
-    /** A key and what is known of it. */
+    /** A key and its entry. */
     public record KeyedEntry(ByteString key, StateEntry entry) {}
 
     /**
@@ -99,7 +99,7 @@ public final class ChannelState {
     }
 
     /**
-     * All of it as it is now, to simulate transactions on. Close it.
+     * The current state, to simulate transactions on. Close it.
      *
      * @param privateValues what this peer keeps of private data
      */
@@ -112,7 +112,7 @@ public final class ChannelState {
         return store.hasTransaction(id);
     }
 
-    /** All of it as it is now, for a snapshot. Close it. */
+    /** The current state, for a snapshot. Close it. */
     public StoreView view() {
         return store.view();
     }

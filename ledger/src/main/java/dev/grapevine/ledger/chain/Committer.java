@@ -13,9 +13,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that writes one chain. It takes whatever is queued, writes it block by block, syncs the log once and then reports
- * them all: under load one sync serves many blocks, without load a block waits for nobody. What is left to do on blocks that
- * are stored it does when there is nothing to write.
+ * The thread that writes one chain. The thread writes all queued blocks, syncs the log once and then reports the blocks: under load one sync
+ * serves many blocks, without load a block waits for no other. When the queue is empty, the thread validates blocks that were only stored.
  */
 final class Committer implements AutoCloseable {
     /** More blocks than this under way is a fault of the caller, who is to keep few. */

@@ -57,13 +57,13 @@ final class DatabaseMemory {
         return unwritten;
     }
 
-    /** A database that can write into tables what it has in memory. */
+    /** A database that can flush its memtables. */
     interface Database {
         /** Begins with that. Waits for nothing. */
         void writeTables();
     }
 
-    /** How much each database has only in memory and in its log. When it is too much, the one with most writes it into tables. */
+    /** How much each database has only in memory and in its log. Over the limit, the database with the largest memtables flushes them. */
     static final class Unwritten {
         private final long limit;
         private final Map<Database, Long> bytes = new ConcurrentHashMap<>();

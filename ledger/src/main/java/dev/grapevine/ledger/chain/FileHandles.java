@@ -5,8 +5,8 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The files that all databases of this process may have open. Each has a few that it cannot do without, and tables, which it opens and
- * closes as it needs them: with more databases, each keeps fewer of them. Where the process has too few handles one database less is
+ * The files that all databases of this process may have open. Each database needs a few handles for good and more for its tables, which it
+ * opens on demand: the more databases, the fewer open tables each. Where the process has too few handles one database less is
  * opened, before those that are at work lack any. Safe from any thread.
  */
 final class FileHandles {

@@ -60,7 +60,7 @@ final class Keys {
                 .array();
     }
 
-    /** Whether a transaction's place is in a block before this one. Those from a snapshot have no place, but they are. */
+    /** Whether a transaction's place is in a block before this one. A transaction from a snapshot has no place, and counts as earlier. */
     static boolean isBefore(byte[] place, long block) {
         return place.length == 0 || Long.compareUnsigned(position(place).block(), block) < 0;
     }

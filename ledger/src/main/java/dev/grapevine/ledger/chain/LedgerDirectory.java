@@ -82,7 +82,7 @@ public final class LedgerDirectory implements AutoCloseable {
     }
 
     /**
-     * Makes a ledger with the genesis block as its first. After a crash there is either the whole of it or nothing. Whether it
+     * Makes a ledger with the genesis block as its first. A crash leaves either the whole ledger or nothing. Whether it
      * is a sensible genesis block of that channel is for the caller to check.
      *
      * @param genesis a serialised common.Block with number 0
@@ -96,11 +96,11 @@ public final class LedgerDirectory implements AutoCloseable {
     }
 
     /**
-     * Makes a ledger that goes on behind a snapshot. After a crash there is either the whole of it or nothing. Takes minutes if the
+     * Makes a ledger that goes on behind a snapshot. A crash leaves either the whole ledger or nothing. Takes minutes if the
      * snapshot is large; an interrupt ends it.
      *
      * @param provider what the channel's signatures will be checked with
-     * @throws dev.grapevine.ledger.snapshot.InvalidSnapshotException if it holds what no peer writes
+     * @throws dev.grapevine.ledger.snapshot.InvalidSnapshotException if the snapshot's content is malformed
      * @throws IllegalStateException if there is a ledger of this channel already
      */
     public void create(Snapshot snapshot, SignatureProvider provider) throws IOException {
@@ -194,7 +194,7 @@ public final class LedgerDirectory implements AutoCloseable {
      * Takes a channel back that was left, with the chain as far as it went.
      *
      * @param known a block that the channel is known to have
-     * @throws IllegalArgumentException if that is not in the chain that is here
+     * @throws IllegalArgumentException if the kept chain does not hold that block
      * @throws LedgerException if the chain is damaged or in use
      */
     public void rejoin(ChannelId channel, LastBlock known) throws IOException {
@@ -217,7 +217,7 @@ public final class LedgerDirectory implements AutoCloseable {
         folders.markJoined(channel);
     }
 
-    /** Ends the threads that read and that write snapshots. Ledgers are closed by whoever opened them, before this. */
+    /** Ends the threads that read and that write snapshots. The caller closes the ledgers first. */
     @Override
     public void close() {
         readers.shutdownNow();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Words for what can go wrong with a chain on disk, each with what to do about it. */
+/** Error messages for the faults of a chain on disk, each with its remedy. */
 final class LedgerFaults {
     /** A database without its index of files is an invalid argument to RocksDB. */
     private static final Set<Status.Code> DAMAGE = Set.of(Status.Code.Corruption, Status.Code.InvalidArgument);

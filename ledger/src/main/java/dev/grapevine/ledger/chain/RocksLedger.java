@@ -79,7 +79,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      * Opens a chain and closes its store if that fails.
      *
      * @param export where snapshots go; null for nowhere
-     * @param sync makes durable what was written: {@link ChainStore#sync}, but in tests that show what it is good for
+     * @param sync makes written data durable: {@link ChainStore#sync}, except in tests of a missing sync
      */
     static RocksLedger open(
             ChannelId channel,
@@ -310,7 +310,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     /**
      * Answers a question for which the disk is read.
      *
-     * @param done told on the loop, the answer or what prevented it
+     * @param done told on the loop, with the answer or the failure
      */
     public <T> void ask(Supplier<T> question, BiConsumer<@Nullable T, @Nullable Throwable> done) {
         try {

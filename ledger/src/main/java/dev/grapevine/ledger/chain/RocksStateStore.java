@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The world state and its indexes in the database of the chain, so that a block, its verdict and all that follows from it are written
- * at once. What is committed is not durable before {@link ChainStore#sync}.
+ * at once. A commit is not durable before {@link ChainStore#sync}.
  */
 public final class RocksStateStore implements StateStore {
     private static final Logger LOG = LoggerFactory.getLogger(RocksStateStore.class);
@@ -62,7 +62,7 @@ public final class RocksStateStore implements StateStore {
     private volatile LongConsumer onCommit = height -> {};
     private volatile Savepoint savepoint;
 
-    /** What else a block changes, in the same batch. */
+    /** Adds further effects of a block to the block's batch. */
     interface Companion {
         void add(RocksTables open, WriteBatch batch, ValidatedBlock block) throws RocksDBException;
     }
@@ -72,7 +72,7 @@ public final class RocksStateStore implements StateStore {
         this(chain, companion, null);
     }
 
-    /** As the other, for one that keeps no private data. */
+    /** The state of a ledger that keeps no private data. */
     RocksStateStore(ChainStore chain) {
         this(chain, (open, batch, block) -> {});
     }
@@ -88,8 +88,8 @@ public final class RocksStateStore implements StateStore {
     }
 
     /**
-     * A state by itself, whose blocks are kept elsewhere or not at all. It lies in a new folder for temporary files, and is gone when it
-     * is closed: what it takes of memory does not depend on its size.
+     * A state by itself, whose blocks are kept elsewhere or not at all. The state lies in a new temporary folder, which closing removes, so its
+     * memory does not grow with its size.
      */
     public static RocksStateStore temporary(ChannelId channel) throws IOException {
         Path folder = Files.createTempDirectory("grapevine-state");

@@ -48,8 +48,8 @@ final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
             // and
             // whoever forgot the sync would lose blocks to a mere SIGKILL, not only to a power cut.
             .setManualWalFlush(true)
-            // A power cut spoils what was not synced, wherever in the log. Whether what was is there, the chain's
-            // height tells.
+            // A power cut spoils what was not synced, wherever in the log. The chain's noted height tells whether
+            // all synced blocks survived.
             .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
             .setAtomicFlush(true)
             .setMaxTotalWalSize(128 * MIB)

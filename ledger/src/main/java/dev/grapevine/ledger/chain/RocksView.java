@@ -17,7 +17,7 @@ final class RocksView implements StoreView {
     RocksView(ChainDatabase.Hold hold) {
         this.hold = hold;
         this.moment = hold.tables().db().getSnapshot();
-        // One pass over everything must not push out of the cache what others need.
+        // A full scan must not push other readers' data out of the cache.
         this.options = new ReadOptions().setSnapshot(moment).setFillCache(false);
     }
 

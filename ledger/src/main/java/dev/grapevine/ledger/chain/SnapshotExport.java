@@ -38,7 +38,7 @@ final class SnapshotExport implements AutoCloseable {
     }
 
     /**
-     * Writes a snapshot some time. It is begun anew at the next start of the node if this one stops before.
+     * Writes a snapshot some time. An export that a stop interrupts begins anew at the node's next start.
      *
      * @param copy the database of the channel as it was after the block
      * @param done told when there is nothing left to do, the snapshot being written or impossible to write

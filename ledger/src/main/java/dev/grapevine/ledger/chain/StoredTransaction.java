@@ -8,6 +8,6 @@ import com.google.protobuf.ByteString;
  * @param envelope the serialised common.Envelope, as it was ordered
  * @param block number of the block that holds it
  * @param index its position in that block, from 0
- * @param code what this peer thinks of it: a value of protos.TxValidationCode
+ * @param code this peer's verdict: a value of protos.TxValidationCode
  */
 public record StoredTransaction(ByteString envelope, long block, int index, int code) {}

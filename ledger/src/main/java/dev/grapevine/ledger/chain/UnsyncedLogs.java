@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * The write-ahead logs of a database that is not open. After a power cut they hold everything that was synced; behind that some pages may
- * read as zeros, and others not. RocksDB skips an empty record, and would take what follows it for the next one: so the logs are cut there.
+ * read as zeros, and others not. RocksDB skips an empty record and would take the following bytes for the next record, so the logs are cut at
+ * the first empty record.
  */
 final class UnsyncedLogs {
     /** A log consists of blocks, and these of records: checksum, length, type and content. */

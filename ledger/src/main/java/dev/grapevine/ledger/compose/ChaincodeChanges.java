@@ -114,7 +114,10 @@ public final class ChaincodeChanges {
         return this;
     }
 
-    /** Adds what private data says of itself, which is all that is written to the collection. Who has the data gives it to others. */
+    /**
+     * Adds what private data says of itself, which is all that is written to the collection. A peer that has the data gives it to the other
+     * members.
+     */
     public ChaincodeChanges writePrivate(String collection, KVRWSet data) {
         for (KVWrite write : data.getWritesList()) {
             KVWriteHash.Builder hashed =

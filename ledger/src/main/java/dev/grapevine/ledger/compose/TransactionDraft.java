@@ -73,7 +73,7 @@ public final class TransactionDraft {
         return action;
     }
 
-    /** Says what was proposed; peers check that there is something and that endorsers have signed its hash. */
+    /** Sets the proposal; peers check only that a proposal exists and that the endorsers have signed its hash. */
     public void setProposal(ByteString payload) {
         this.proposal = payload;
     }

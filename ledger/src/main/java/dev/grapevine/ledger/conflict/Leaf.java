@@ -11,7 +11,7 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.QueryReads;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.Version;
 
-/** Consecutive results of a query in the form that is hashed, a serialised kvrwset.QueryReads. They are read off once. */
+/** Consecutive results of a query in the form that is hashed, a serialised kvrwset.QueryReads. The results are read once. */
 final class Leaf implements Iterator<ByteString> {
     private final ReadSequence results;
     private long room;
@@ -64,12 +64,12 @@ final class Leaf implements Iterator<ByteString> {
         return Fields.serialise(QueryReads.KV_READS_FIELD_NUMBER, serialised);
     }
 
-    /** Whether it has taken as many results as it may. */
+    /** Whether the leaf has taken as many results as it may. */
     boolean isFull() {
         return room == 0;
     }
 
-    /** Whether there are results behind it. */
+    /** Whether more results follow the leaf. */
     boolean isFollowed() {
         return followed;
     }

@@ -5,7 +5,7 @@ import dev.grapevine.ledger.form.KeyAccess;
 import java.util.Iterator;
 import java.util.List;
 
-/** The results of a range query, one after the other. It begins before the first. */
+/** The results of a range query, one after the other. The sequence begins before the first result. */
 public interface ReadSequence {
     /** Goes to the next result; false if there is none. */
     boolean next();

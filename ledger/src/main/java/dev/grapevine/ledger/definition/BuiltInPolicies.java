@@ -12,7 +12,7 @@ import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
 
-/** What no definition holds, because it follows from the channel's configuration. Policies are serialised protos.ApplicationPolicy. */
+/** The policies that follow from the channel's configuration and stand in no definition. Policies are serialised protos.ApplicationPolicy. */
 record BuiltInPolicies(ChannelConfig config) {
     private static final String LIFECYCLE = "/Channel/Application/LifecycleEndorsement";
 

@@ -22,13 +22,13 @@ public record Definition(
     /**
      * A collection.
      *
-     * @param policy what transactions that write to it must satisfy, as that of the chaincode
+     * @param policy the endorsement policy for writes to the collection, in the form of the chaincode's policy
      * @param membership whose peers may have the data: those whose signature alone satisfies this
      * @param copies how many other peers an endorser gives the data to, at most
      * @param blocksToLive blocks after which a key is removed, unsigned; 0 for never
      */
     public record Collection(ByteString policy, SignaturePolicyEnvelope membership, int copies, long blocksToLive) {
-        /** Whoever is one of these is a member. */
+        /** The principals of the member policy; a peer that matches any of them is a member. */
         public List<MSPPrincipal> members() {
             return membership.getIdentitiesList();
         }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 
 /**
- * The chaincodes that are defined in the state before a block, under one configuration of the channel. They are read from the state
- * once and remembered until it {@linkplain #forget changes}. One thread at a time.
+ * The chaincodes that are defined in the state before a block, under one configuration of the channel. Definitions are read from the state
+ * once and cached until the state {@linkplain #forget changes}. One thread at a time.
  */
 public final class Definitions {
     /** Definitions that are remembered, those of undefined names included. With more, all are forgotten and the next ones kept. */

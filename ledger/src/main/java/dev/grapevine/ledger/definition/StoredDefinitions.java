@@ -101,7 +101,7 @@ record StoredDefinitions(WorldState state) {
                 collections == null ? Map.of() : collections(collections.value(), ByteString.EMPTY, chaincode)));
     }
 
-    /** Legacy policies are bare signature policies. What is none is taken as it is. */
+    /** Legacy policies are bare signature policies. Bytes that do not parse are taken as they are. */
     private static ByteString applicationPolicy(ByteString policy) {
         boolean bare = DeepStack.call(policy.size(), () -> Fields.read(SIGNATURE_POLICY, policy) != null);
         return policy.isEmpty() || !bare

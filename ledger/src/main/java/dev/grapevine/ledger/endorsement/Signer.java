@@ -7,7 +7,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.MspId;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 
-/** An identity of the channel whose signatures can be checked. Two are equal if they are the same certificate of one organisation. */
+/** An identity of the channel whose signatures can be checked. Two signers are equal if they have the same certificate of one organisation. */
 public final class Signer implements Signatory {
     private final Identity identity;
     private final MspId mspId;
@@ -19,7 +19,7 @@ public final class Signer implements Signatory {
         this.certificate = identity.identifier();
     }
 
-    /** Whether the organisation recognises it: it is not revoked and has the role it needs. Signatures are another matter. */
+    /** Whether the organisation recognises the certificate: not revoked, and with the required role. Signatures are another matter. */
     boolean isValid() {
         return identity.validate().isEmpty();
     }

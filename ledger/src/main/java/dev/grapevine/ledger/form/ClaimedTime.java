@@ -3,7 +3,7 @@ package dev.grapevine.ledger.form;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 
-/** The time in a transaction's header. Nobody checks it, and it need not be one. */
+/** The time in a transaction's header. Nobody checks the claim, which need not even be a valid time. */
 public final class ClaimedTime {
     private static final long FIRST = Instant.MIN.getEpochSecond() + 10;
     private static final long LAST = Instant.MAX.getEpochSecond() - 10;

@@ -15,11 +15,11 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chaincode's answer to a proposal, and who has endorsed it.
+ * A chaincode's answer to a proposal, with its endorsements.
  *
  * @param fault why it cannot be judged, or VALID; then the other components are complete
  * @param chaincode name of the chaincode that was invoked
- * @param changes what it read and wrote
+ * @param changes the chaincode's reads and writes
  * @param endorsements in the order of the transaction
  */
 public record Invocation(

@@ -31,7 +31,7 @@ public record KeyAccess(
     /**
      * A key that was read.
      *
-     * @param version of what was found; null if there was nothing
+     * @param version of the entry that was found; null if the key did not exist
      */
     public record Read(ByteString key, @Nullable Height version) {
         static Read of(Fields read) {
@@ -137,7 +137,7 @@ public record KeyAccess(
         return serialised;
     }
 
-    /** Whether it changes anything, metadata included. */
+    /** Whether any key is changed, metadata included. */
     public boolean isWriting() {
         return !writes.isEmpty() || !metadataWrites.isEmpty();
     }

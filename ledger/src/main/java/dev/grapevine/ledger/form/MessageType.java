@@ -72,7 +72,7 @@ public final class MessageType {
      * One field.
      *
      * @param wireType the wire type it has; a field of another one counts as unknown
-     * @param message what it consists of, if it is a message
+     * @param message the field's type, if the field is a message
      * @param alternatives numbers of the fields that it displaces
      */
     record Field(

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * One entry of a block, taken apart once. Its faults of form are in the order in which Fabric looks for them, because the first
  * decides: header, then the creator's signature, then the rest of the envelope, then whether the id is new, then the invocation.
  *
- * @param id under which the transaction is indexed: the one it claims, else the one it should have, or empty if neither can be read
+ * @param id under which the transaction is indexed: the claimed id, else the computed id, or empty if neither can be read
  * @param headerFault BAD_PAYLOAD, BAD_COMMON_HEADER, or VALID
- * @param channel the channel it says it is for; possibly empty
+ * @param channel the channel that the transaction names; possibly empty
  * @param submission what the creator has signed; null if the header is at fault
  * @param envelopeFault what comes after the signature and before the id, or VALID
  * @param configuration the serialised common.ConfigEnvelope, if it is a configuration without a fault

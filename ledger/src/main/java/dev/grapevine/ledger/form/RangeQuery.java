@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param start the first key asked for
  * @param end the key before which it ended; empty for the end of the namespace
  * @param exhausted whether the chaincode read to the end; if not, {@code end} is the last key it saw
- * @param reads what was found, if that is recorded key by key
- * @param summary what was found, if it was too much for that
+ * @param reads the results, if they are recorded key by key
+ * @param summary the hashes of the results, if they were too many to record
  */
 public record RangeQuery(
         ByteString start,

@@ -23,13 +23,13 @@ public record ReadWriteSet(List<Namespace> namespaces) {
      * The part of one chaincode.
      *
      * @param name of the chaincode
-     * @param publicKeys what it did to its public keys
+     * @param publicKeys the reads and writes of the chaincode's public keys
      * @param ranges its range queries, which are over public keys
      * @param collections what it did to hashed keys, by collection in the order of the transaction
      */
     public record Namespace(
             ByteString name, KeyAccess publicKeys, List<RangeQuery> ranges, List<KeyAccess> collections) {
-        /** Whether it changes anything, metadata included: then the chaincode has a say in the transaction. */
+        /** Whether any key is changed, metadata included: then the chaincode's policy applies to the transaction. */
         public boolean isWritten() {
             return publicKeys.isWriting() || collections.stream().anyMatch(KeyAccess::isWriting);
         }

@@ -32,7 +32,7 @@ public final class TransactionParser {
 
     private TransactionParser() {}
 
-    /** Reads a serialised common.Envelope. Whatever the bytes are, there is an answer. */
+    /** Reads a serialised common.Envelope. Never throws: malformed bytes yield a fault code. */
     public static ParsedTransaction parse(ByteString entry) {
         Fields envelope = Fields.read(ENVELOPE, entry);
         if (envelope == null) {
@@ -54,8 +54,8 @@ public final class TransactionParser {
     }
 
     /**
-     * The id under which an entry of a block is indexed, whatever becomes of it: the one it claims, else the one that its nonce and
-     * creator make. Empty if its headers cannot be read.
+     * The id under which an entry of a block is indexed, valid or not: the claimed id, else the id computed from nonce and creator. Empty if its
+     * headers cannot be read.
      */
     public static ByteString id(ByteString entry) {
         return Optional.ofNullable(Fields.read(ENVELOPE, entry))

@@ -1,8 +1,7 @@
 package dev.grapevine.ledger.form;
 
 /**
- * There is no validation code for what a block holds: a Go peer, too, stops processing the channel here. The message says what it is
- * and what to do.
+ * There is no validation code for what a block holds: a Go peer, too, stops processing the channel here. The message names the cause and the remedy.
  */
 public final class UndecidableException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -22,7 +22,7 @@ final class CollectionRecord extends KeyRecord {
         return valueRead;
     }
 
-    /** What is kept from those who are no members: a serialised kvrwset.KVRWSet, empty if nothing was written. */
+    /** The plain writes, which only members may see: a serialised kvrwset.KVRWSet, empty if nothing was written. */
     ByteString privateWrites() {
         KVRWSet.Builder set = KVRWSet.newBuilder();
         addWrites(set, false);

@@ -20,7 +20,7 @@ public final class EndorsementException extends RuntimeException {
         return String.valueOf(getMessage());
     }
 
-    /** What a future says that has failed. */
+    /** The message of a failed future's cause. */
     public static String text(@Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return String.valueOf(cause == null ? "no reason is known" : cause.getMessage());

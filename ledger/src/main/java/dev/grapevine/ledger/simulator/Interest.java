@@ -78,8 +78,8 @@ public final class Interest {
     /**
      * The keys of a space that were written, metadata included.
      *
-     * @param policies of those that have one
-     * @param withoutPolicy whether there is one that has none
+     * @param policies of the keys that have their own policy
+     * @param withoutPolicy whether some key has no policy of its own
      */
     private record WrittenKeys(List<SignaturePolicyEnvelope> policies, boolean withoutPolicy) {
         boolean isEmpty() {

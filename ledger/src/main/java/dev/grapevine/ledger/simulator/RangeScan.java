@@ -16,7 +16,7 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.RangeQueryInfo;
  * must be the same when the transaction is validated.
  */
 public final class RangeScan implements AutoCloseable {
-    /** Results up to which they are recorded one by one. */
+    /** The most results that are recorded one by one. */
     private static final int DEGREE = 50;
 
     private final KeyCursor keys;

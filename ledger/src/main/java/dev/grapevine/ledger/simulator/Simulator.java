@@ -38,7 +38,7 @@ public final class Simulator implements AutoCloseable {
         this.transactionId = transactionId;
     }
 
-    /** What is read from; reading there leaves no record. */
+    /** The state that the simulation reads; direct reads of it leave no record. */
     public LedgerMoment moment() {
         return moment;
     }
@@ -74,7 +74,7 @@ public final class Simulator implements AutoCloseable {
     /**
      * The value of a private key; empty if there is none.
      *
-     * @throws EndorsementException if there is one, and this peer lacks it
+     * @throws EndorsementException if the key exists and this peer lacks its value
      */
     public ByteString getPrivate(Space collection, ByteString key) {
         StateEntry hash = moment.get(collection, Sha256.of(key));
@@ -174,7 +174,7 @@ public final class Simulator implements AutoCloseable {
         return moment.history(namespace, key);
     }
 
-    /** What everybody may see: a serialised rwset.TxReadWriteSet. */
+    /** The public results: a serialised rwset.TxReadWriteSet. */
     public ByteString results() {
         TxReadWriteSet.Builder set = TxReadWriteSet.newBuilder();
         namespaces.forEach((name, accesses) -> set.addNsRwset(accesses.results(name)));

@@ -22,8 +22,8 @@ final class DataFile implements AutoCloseable {
     /**
      * Adds a record.
      *
-     * @param section under which it is counted; records of one section come one after the other
-     * @param parts what it consists of, each written behind its length
+     * @param section under which the record is counted; records of one section are consecutive
+     * @param parts the record's fields, each written behind its length
      */
     void add(ByteString section, ByteString... parts) throws IOException {
         if (data == null) {

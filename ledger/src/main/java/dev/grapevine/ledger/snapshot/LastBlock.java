@@ -5,7 +5,7 @@ import dev.grapevine.crypto.BlockHash;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 
 /**
- * The last block that is worked into a snapshot. The snapshot does not hold it, only what the next one needs.
+ * The last block that is worked into a snapshot. The snapshot does not hold the block, only the hashes that the next block needs.
  *
  * @param hash of its header
  * @param previousHash of the header before it; empty for block 0

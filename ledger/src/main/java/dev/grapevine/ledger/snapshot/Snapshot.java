@@ -19,8 +19,8 @@ import java.security.MessageDigest;
 import java.util.Map;
 
 /**
- * The files of a snapshot, found undamaged. That says nothing about who made them: compare {@link SnapshotMetadata#hash} with what
- * somebody of another organisation says.
+ * The files of a snapshot, found undamaged. The check says nothing about the files' author: compare {@link SnapshotMetadata#hash} with the
+ * hash that another organisation reports.
  */
 public final class Snapshot {
     private final Path folder;
@@ -127,7 +127,7 @@ public final class Snapshot {
         void read(RecordReader metadata, RecordReader data) throws IOException;
     }
 
-    /** Without anything to say there are no files. */
+    /** A snapshot omits files that would be empty. */
     private void read(String name, Reading reading) throws IOException {
         boolean counted = metadata.files().containsKey(name + ".metadata");
         if (metadata.files().containsKey(name + ".data") != counted) {

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  */
 public record SnapshotMetadata(
         ChannelId channel, LastBlock last, ByteString commitHash, ByteString hash, Map<String, String> files) {
-    /** Some hundred times what there is to say. */
+    /** Some hundred times the size of real metadata. */
     private static final int MAX_BYTES = 1 << 20;
 
     /**

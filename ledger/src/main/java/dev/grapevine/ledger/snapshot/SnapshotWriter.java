@@ -30,7 +30,7 @@ public final class SnapshotWriter {
     /**
      * Writes a snapshot.
      *
-     * @param folder where to; it is made if it is not there, and must not hold a snapshot
+     * @param folder is created if need be, and must not hold a snapshot
      * @param last the last block that is worked into {@code view}
      * @return the hash that stands for the whole snapshot, in hexadecimal
      */

@@ -2,7 +2,7 @@ package dev.grapevine.ledger.state;
 
 import com.google.protobuf.ByteString;
 
-/** A place between the keys of a range. It begins before the first. */
+/** A place between the keys of a range. The cursor begins before the first key. */
 public interface KeyCursor extends AutoCloseable {
     /** Goes to the next key; false if there is none. */
     boolean next();

@@ -14,7 +14,7 @@ public record Space(ByteString namespace, ByteString collection) implements Comp
     /** Where the channel's configuration lies. */
     public static final Space CHANNEL = ofPublic(ByteString.EMPTY);
 
-    /** The key under which it lies there. */
+    /** The key of the channel's configuration in that space. */
     public static final ByteString CONFIGURATION_KEY = ByteString.copyFromUtf8("CHANNEL_CONFIG_ENV_BYTES");
 
     private static final Comparator<ByteString> BYTES = ByteString.unsignedLexicographicalComparator();

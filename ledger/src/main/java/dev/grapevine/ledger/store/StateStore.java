@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.WorldState;
 import java.util.List;
 
-/** All that follows from the blocks of a channel. One thread commits; what it has committed can be read from any thread. */
+/** All that follows from the blocks of a channel. One thread commits; any thread may read the committed state. */
 public interface StateStore extends WorldState, AutoCloseable {
     /** How far the blocks have been worked in. */
     Savepoint savepoint();
@@ -18,7 +18,7 @@ public interface StateStore extends WorldState, AutoCloseable {
     /** Works in the next block: all of it or, after a crash, nothing. */
     void commit(ValidatedBlock block);
 
-    /** Puts a part of a snapshot into a store without blocks. It counts for nothing before {@link #finishLoading}. */
+    /** Puts a part of a snapshot into a store without blocks. The part counts for nothing before {@link #finishLoading}. */
     void load(SnapshotPart part);
 
     /** Ends the loading of a snapshot: from here on the store is as if the blocks before had been committed. */

@@ -6,7 +6,7 @@ import java.io.IOException;
 
 /** A store as it was at one moment, in the order in which Fabric's snapshots hold it. Commits go on meanwhile. Close it. */
 public interface StoreView extends AutoCloseable {
-    /** Told one thing after the other. */
+    /** Receives the records one after the other. */
     @FunctionalInterface
     interface Visitor<T> {
         void visit(T next) throws IOException;
@@ -22,7 +22,7 @@ public interface StoreView extends AutoCloseable {
     /**
      * The collections of a chaincode as they were defined once.
      *
-     * @param key what Fabric's snapshots call it
+     * @param key the record's key in Fabric's snapshots
      * @param definition a serialised protos.CollectionConfigPackage
      */
     record CollectionsRecord(ByteString key, ByteString definition) {}

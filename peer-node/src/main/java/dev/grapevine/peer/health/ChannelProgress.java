@@ -50,8 +50,8 @@ public record ChannelProgress(long height, long known, int still, long goal, lon
     }
 
     /**
-     * How many blocks exist, if the others say to have so many. It is what more than a third of them have: a few that
-     * exaggerate raise no alarm.
+     * How many blocks exist, if the others say to have so many. The result is a height that more than a third of the peers have reached, so a few
+     * that exaggerate raise no alarm.
      */
     static long credible(List<Long> heights) {
         return heights.stream()

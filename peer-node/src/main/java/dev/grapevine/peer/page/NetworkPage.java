@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NetworkPage implements Page {
     private static final int BLOCKS = 12;
-    /** Of a block, as far as they are listed one by one. */
+    /** The most transactions of a block that are listed one by one. */
     private static final int TRANSACTIONS = 20;
 
     private static final long PATIENCE_SECONDS = 10;

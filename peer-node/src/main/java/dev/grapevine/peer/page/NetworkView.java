@@ -48,7 +48,7 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
      * @param configuration the block with the configuration in force
      * @param leader the leader of our organisation there
      * @param orderer the ordering node that this peer reads from; empty if it does not
-     * @param halted why it commits nothing more; empty while it does
+     * @param halted why the channel commits nothing more; empty while it commits
      * @param heights number of blocks of each peer that takes part
      * @param origins who has brought the newest blocks, by their numbers
      * @param handedOn the newest block that this peer has handed to each other one

@@ -6,7 +6,7 @@ package dev.grapevine.peer.replication;
  * @param name the PKI-ID of a peer in hexadecimal, or the address of an ordering node
  */
 public record BlockOrigin(Way way, String name) {
-    /** The ways on which blocks come as soon as there are any. What is missing afterwards is asked for. */
+    /** The ways on which blocks come as soon as there are any. Blocks that these ways miss are fetched by state transfer. */
     public enum Way {
         GOSSIP,
         ORDERING_SERVICE

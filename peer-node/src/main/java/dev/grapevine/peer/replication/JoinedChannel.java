@@ -34,11 +34,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wires the parts of one joined channel together: the way of its blocks, gossip, state transfer, leadership and the ordering service. On the loop only.
+ * Wires the parts of one joined channel together: the way of its blocks, gossip, state transfer, leadership and the ordering service. On the
+ * loop only.
  */
 public final class JoinedChannel {
     private static final Logger log = LoggerFactory.getLogger(JoinedChannel.class);
-    /** Newest blocks of which it is remembered who has brought them. */
+    /** The number of newest blocks whose origin is remembered. */
     private static final int ORIGINS = 64;
 
     private final Scheduler scheduler;
@@ -324,7 +325,7 @@ public final class JoinedChannel {
         return Long.compareUnsigned(deliver.knownEnd(), here) > 0 ? deliver.knownEnd() : here;
     }
 
-    /** How far it is, while it is far behind the others. */
+    /** The progress of catching up, while this peer is far behind. */
     public Optional<CatchUpProgress> catchUp() {
         return state.catchUp();
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Notices within seconds that a leader has died which is a plain Fabric peer: it answers no probes of ours, but gRPC pings as long as it lives.
- * Those who would lead next ask it, so that it is not asked by everybody. Runs no timer while there is no plain peer.
+ * Only the peers that would lead next ping the leader, to spare it the pings of everybody. Runs no timer while there is no plain peer.
  */
 final class LeaderWatch implements MembershipListener {
     private static final Duration PERIOD = Duration.ofSeconds(1);

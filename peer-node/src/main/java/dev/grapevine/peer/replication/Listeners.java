@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Those who are told of one kind of event, in the order in which they were added. On the loop only.
+ * The listeners to one kind of event, in the order in which they were added. On the loop only.
  *
- * @param <T> what they are told
+ * @param <T> the event
  */
 public final class Listeners<T> {
     private final List<Consumer<T>> listeners = new ArrayList<>();
@@ -16,7 +16,7 @@ public final class Listeners<T> {
         listeners.add(listener);
     }
 
-    /** Nothing happens if it is not there. */
+    /** Removing an unknown listener does nothing. */
     public void remove(Consumer<T> listener) {
         listeners.remove(listener);
     }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /**
  * Everything a peer touches of the world.
  *
- * @param member what it touches as a member; its crypto is that of {@code trust}
+ * @param member the ports that every member has; their crypto is that of {@code trust}
  * @param channelTlsRoots takes, on the loop, the PEM certificates of all TLS authorities the joined channels name, whenever they change
  * @param deliverTlsHash SHA-256 of our TLS client certificate if the ordering service binds requests to it, else empty
  */

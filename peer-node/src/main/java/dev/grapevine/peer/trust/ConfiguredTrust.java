@@ -87,7 +87,7 @@ public final class ConfiguredTrust implements ChannelTrust {
             return Verdict.rejected("unknown-channel", configBlock.channel() + " is not open");
         }
         if (trust.configBlock(configBlock.channel()).equals(Optional.of(configBlock.number()))) {
-            // It was put in force before, and whoever asked did not hear of it.
+            // The configuration was put in force before, and the caller missed the answer.
             return Verdict.accepted(ConfiguredSettings.of(current.get(), configBlock.number()));
         }
         return current.get().next(configBlock.block()).map(next -> enforce(next, configBlock.number()));

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** One stream from one ordering node, from the signing of the request to its end. Fails at most once, and then is closed. */
 final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     /**
-     * How long a block may wait for a configuration block before it to be applied. That block was handed over already, so this
-     * is a matter of one commit; a stream that waits longer is likely not what it seems.
+     * How long a block may wait for a configuration block before it to be applied. The configuration block was handed over already, so the wait
+     * should last one commit; a longer wait suggests a false claim.
      */
     static final Duration LONGEST_HOLD = Duration.ofSeconds(60);
 
@@ -70,7 +70,7 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
         return window.next();
     }
 
-    /** Whether it has been asked for a block and has not brought it yet. */
+    /** Whether the stream has been asked for a block and has not brought it yet. */
     boolean isWaiting() {
         return requested && !closed && end == null;
     }

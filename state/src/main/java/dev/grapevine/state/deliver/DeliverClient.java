@@ -19,22 +19,23 @@ import org.slf4j.LoggerFactory;
 /**
  * Pulls one channel's blocks from the ordering service while it is running (Fabric's blocks provider). On the loop only.
  *
- * <p>One stream of blocks at a time, from a random ordering node; after a failure another one, after a wait that grows. A node that
- * keeps back what others have has failed ({@link Lateness}); under BFT the headers of others show it ({@link Witnesses}). The client
+ * <p>One stream of blocks at a time, from a random ordering node; after a failure another one, after a wait that grows. A node that withholds
+ * blocks counts as failed ({@link CensorshipMonitor}); under BFT the headers of other nodes prove the withholding ({@link HeaderStreams}). The client
  * never gives up by itself: where Fabric's elected leader ends its client after an hour without success, this one says so and goes on
- * until whoever listens stops it, so that a peer nobody relieves still gets its blocks. It says so within seconds if it is
- * refused, as one is whose certificate was revoked: others may be served, and waiting will not help. In maintenance mode nobody is.
+ * until whoever listens stops it, so that a peer nobody relieves still gets its blocks. A refusal, for a revoked certificate for example, is
+ * reported within seconds: other peers may be served, and waiting will not help. In maintenance mode nobody is.
  */
 public final class DeliverClient {
     /**
-     * How long every answer has to be a refusal; a channel's newest member may be refused for a moment. Each time it takes twice as long until it is said
+     * How long every answer has to be a refusal; a channel's newest member may be refused for a moment. Each time it takes twice as long until it
+     * is said
      * again, since others may be refused as well: peers do not learn by themselves that maintenance has begun.
      */
     private static final Duration REFUSED = Duration.ofSeconds(10);
 
     private static final int MOST_DOUBLINGS = 8;
 
-    /** How often it is looked whether there still is a stream. */
+    /** How often the client checks that it still has a stream. */
     private static final Duration WATCH = Duration.ofSeconds(10);
 
     private final Logger log = LoggerFactory.getLogger(DeliverClient.class);
@@ -47,8 +48,8 @@ public final class DeliverClient {
     private final DeliverMetrics metrics;
     private final OrdererBackoff backoff;
     private final OrdererChoice choice = new OrdererChoice();
-    private final Witnesses witnesses;
-    private final Lateness lateness;
+    private final HeaderStreams witnesses;
+    private final CensorshipMonitor censorship;
 
     private boolean running;
     private OrderingNodes nodes = new OrderingNodes(List.of(), 0);
@@ -87,8 +88,8 @@ public final class DeliverClient {
         this.onUnreachable = onUnreachable;
         this.metrics = new DeliverMetrics(channel, context.meters());
         this.backoff = new OrdererBackoff(config);
-        this.lateness = new Lateness(context.scheduler(), config, metrics, this::onLate);
-        this.witnesses = new Witnesses(context, choice, this::readHeaders);
+        this.censorship = new CensorshipMonitor(context.scheduler(), config, metrics, this::onLate);
+        this.witnesses = new HeaderStreams(context, choice, this::readHeaders);
         this.next = new Alarm(context.scheduler());
         this.watch = new PeriodicTasks(context.scheduler());
     }
@@ -113,7 +114,7 @@ public final class DeliverClient {
         next.set(Duration.ZERO, this::connect);
     }
 
-    /** There is a stream or the next attempt at one, whatever has gone wrong with the last. */
+    /** Makes sure that a stream or the next attempt exists, whatever went wrong with the last stream. */
     private void look() {
         if ((session == null || session.isClosed()) && !next.isSet()) {
             connectNow();
@@ -195,27 +196,27 @@ public final class DeliverClient {
 
     private void compareWithOthers(OrdererEndpoint endpoint) {
         if (session != null) {
-            lateness.begin(session);
+            censorship.begin(session);
         }
         witnesses.choose(nodes.without(endpoint), config.comparing() ? nodes.liars() : 0);
     }
 
     private HeaderStream readHeaders(OrdererEndpoint endpoint, Consumer<Failure> onHeadersEnd) {
-        return new HeaderStream(channel, context, endpoint, sink, this::hasCome, lateness::exists, onHeadersEnd);
+        return new HeaderStream(channel, context, endpoint, sink, this::hasCome, censorship::exists, onHeadersEnd);
     }
 
     private boolean hasCome(long number) {
         return session != null && Long.compareUnsigned(number, session.next()) < 0;
     }
 
-    /** It is proven that a block exists, whoever has it. */
+    /** Notes the proof that a block exists. */
     public void exists(long number) {
-        lateness.exists(number);
+        censorship.exists(number);
     }
 
-    /** One past the last block that is known to exist by what other ordering nodes have shown. */
+    /** One past the last block whose header another ordering node has shown. */
     public long knownEnd() {
-        return lateness.knownEnd();
+        return censorship.knownEnd();
     }
 
     private void onLate() {
@@ -290,7 +291,7 @@ public final class DeliverClient {
     }
 
     private void disconnect() {
-        lateness.stop();
+        censorship.stop();
         BlockStream last = session;
         session = null;
         if (last != null) {

@@ -11,9 +11,9 @@ record Failure(Kind kind, Rejection why) {
         TROUBLE,
         /** We may not read the channel. */
         REFUSAL,
-        /** It has not brought what others have. */
+        /** The node has withheld blocks that others have. */
         WITHHOLDING,
-        /** It sent something that no honest ordering node sends. */
+        /** The node sent something that no honest ordering node sends. */
         BAD_BLOCK
     }
 

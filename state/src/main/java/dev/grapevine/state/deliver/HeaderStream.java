@@ -18,7 +18,7 @@ import org.hyperledger.fabric.protos.common.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers of new blocks, from an ordering node beside the one that brings the blocks. They must follow our chain. So the signatures
+ * The headers of new blocks, from an ordering node beside the one that brings the blocks. The headers must continue our chain. So the signatures
  * of one prove that all before it exist, and only the header of a block that has not come after a moment is checked.
  */
 final class HeaderStream implements OrdererStream.Listener {
@@ -80,7 +80,7 @@ final class HeaderStream implements OrdererStream.Listener {
         handle(() -> take(block));
     }
 
-    /** Runs what something brings that has come up. If that throws, nothing follows, and somebody else has to be asked. */
+    /** Runs the handler of an event. If that throws, nothing follows, and somebody else has to be asked. */
     private void handle(Runnable event) {
         try {
             event.run();

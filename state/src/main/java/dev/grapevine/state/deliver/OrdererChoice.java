@@ -43,7 +43,7 @@ final class OrdererChoice {
         failed = endpoint.address();
     }
 
-    /** It has sent what no honest node sends, or kept back what one does. */
+    /** The node has sent forged blocks or withheld real ones. */
     void distrust(OrdererEndpoint endpoint, long now) {
         distrustedSince.put(endpoint.address(), now);
     }

@@ -37,13 +37,13 @@ final class StreamWindow {
         /** The sink has got this block. */
         void passed(VerifiedBlock block);
 
-        /** Something has moved: there may be room for more, or nothing left. */
+        /** Blocks have moved: the window may have room, or be empty. */
         void settled();
 
         /** Nothing more can come of this stream. */
         void failed(Failure failure);
 
-        /** Runs what something brings that has come up. If that throws, what was to follow is lost, and so is the stream. */
+        /** Runs the handler of an event. If that throws, what was to follow is lost, and so is the stream. */
         void handle(Runnable event);
     }
 

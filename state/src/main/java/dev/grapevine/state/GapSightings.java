@@ -6,7 +6,7 @@ import java.util.Iterator;
 import java.util.OptionalLong;
 
 /** When we noticed that blocks exist which we do not have: up to which block, and since when. Bounded; the newest are merged. */
-final class Notices {
+final class GapSightings {
     private static final int MAX = 64;
 
     /**

@@ -6,10 +6,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether a stream brings the blocks that are known to exist. It is late when it brings nothing for a while though there is a next
- * block, or when it has long been behind and comes no closer. While we have no room for more it is not.
+ * Judges whether a stream brings the blocks that are known to exist. The stream is late when it brings nothing for a while though a next block
+ * exists, or when it has long been behind and comes no closer. While we have no room for more it is not.
  */
-final class Lateness {
+final class CensorshipMonitor {
     private static final int MAX_DOUBLINGS = 10;
 
     private final Scheduler scheduler;
@@ -32,7 +32,7 @@ final class Lateness {
     private long lateAt;
 
     /** @param onLate told that the stream is late, which is judged no further then */
-    Lateness(Scheduler scheduler, DeliverConfig config, DeliverMetrics metrics, Runnable onLate) {
+    CensorshipMonitor(Scheduler scheduler, DeliverConfig config, DeliverMetrics metrics, Runnable onLate) {
         this.scheduler = scheduler;
         this.usual = config.connTimeout();
         this.longest = config.blockCensorshipTimeout();

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * The ordering nodes whose headers are read beside the blocks of another one. Where f nodes may lie, f witnesses are enough: if the
  * one that brings the blocks lies, one of them at least does not.
  */
-final class Witnesses {
+final class HeaderStreams {
     /** Before the next try after one has failed. */
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
@@ -27,7 +27,7 @@ final class Witnesses {
     private int wanted;
 
     /** @param opening reads the headers of a node, until it tells a failure */
-    Witnesses(
+    HeaderStreams(
             DeliverContext context,
             OrdererChoice choice,
             BiFunction<OrdererEndpoint, Consumer<Failure>, HeaderStream> opening) {
@@ -59,7 +59,7 @@ final class Witnesses {
         }
     }
 
-    /** Opens what is missing, whatever has gone wrong. */
+    /** Opens the header streams that are missing, whatever has gone wrong. */
     void fill() {
         while (streams.size() < wanted) {
             List<OrdererEndpoint> free =

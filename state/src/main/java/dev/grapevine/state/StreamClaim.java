@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The ordering service's stream as one more source of blocks. It brings them in order from where it began, so it has a claim on
- * the next ones, about as many as it brings in a quarter of a second; others are asked for what is beyond. When a block that
+ * The ordering service's stream as one more source of blocks. The stream brings blocks in order, so it has a claim on the next blocks, about
+ * as many as it brings in a quarter of a second; peers are asked for the blocks beyond. When a block that
  * exists does not come for a while the claim is void until the stream moves again.
  */
-final class OrdererLane {
+final class StreamClaim {
     private static final long SLICE = Duration.ofMillis(250).toNanos();
     private static final long PATIENCE = Duration.ofMillis(500).toNanos();
     private static final int LEAST = 16;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The ordering service's stream and peers as sources of the same blocks. */
-class OrdererLaneTest {
+class StreamClaimTest {
     private static final int HEIGHT = 3000;
     private static final Duration REOPENING = Duration.ofMillis(20);
 
