@@ -26,6 +26,7 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-replication</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-services</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>

@@ -111,6 +111,22 @@ class HouseRulesTest {
     }
 
     @Test
+    void replicationKnowsNeitherClientsNorTheAssembly() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "..peer.replication", "..peer.orderer", "..peer.trust", "..peer.health", "..peer.page")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "dev.grapevine.peer",
+                        "dev.grapevine.peer.config",
+                        "dev.grapevine.services..",
+                        "dev.grapevine.chaincode..")
+                .check(classes);
+    }
+
+    @Test
     void nobodyUsesTheCommand() {
         noClasses()
                 .that()

@@ -12,6 +12,7 @@ import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.replication.StoredPrivateData;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;

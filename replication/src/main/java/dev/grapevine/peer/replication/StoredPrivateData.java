@@ -1,4 +1,4 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.replication;
 
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignaturePolicy;
@@ -21,12 +21,12 @@ import org.hyperledger.fabric.protos.gossip.PvtDataElement;
 import org.jspecify.annotations.Nullable;
 
 /** The private data of a ledger, for the node's loop. */
-final class StoredPrivateData implements PrivateLedger {
+public final class StoredPrivateData implements PrivateLedger {
     private final RocksLedger ledger;
     private final ChannelPrivateData data;
     private final Scheduler loop;
 
-    StoredPrivateData(RocksLedger ledger, Scheduler loop) {
+    public StoredPrivateData(RocksLedger ledger, Scheduler loop) {
         this.ledger = ledger;
         this.data = ledger.privateData().orElseThrow();
         this.loop = loop;
