@@ -59,7 +59,8 @@ final class Handshake implements FrameStream.Listener {
      * Shakes hands over a stream that has just been opened.
      *
      * @param probe whether to tell the other side that we will hang up afterwards
-     * @param done told once, and not before this returns: within the timeout, or when what the other side has said in it was examined; must take the stream over if it is given one
+     * @param done called once, and not before this method returns: at the timeout, or when the other side's introduction has been
+     *     examined. It must take the stream over if it is given one
      */
     static Handshake begin(
             Terms terms, FrameStream stream, boolean probe, Consumer<Verdict<AuthenticatedStream>> done) {
@@ -83,7 +84,7 @@ final class Handshake implements FrameStream.Listener {
             return;
         }
         heard = true;
-        // The other side has done its part. If this one is slow, to begin anew would make it slower.
+        // The other side has done its part. If this node is slow, a new handshake would make it slower.
         deadline.cancel();
         if (frame.size() > terms.maxBytes) {
             fail(
@@ -96,7 +97,7 @@ final class Handshake implements FrameStream.Listener {
             if (over) {
                 endTurn();
             } else {
-                examine(frame);
+                failingOnException(() -> examine(frame));
             }
         });
     }
@@ -110,7 +111,20 @@ final class Handshake implements FrameStream.Listener {
                 terms.scheduler.wallTime());
         terms.workers.submit(true, () -> examiner.examine(frame), (verdict, failure) -> {
             endTurn();
-            examined(verdict == null ? Verdict.rejected("unreadable-introduction", String.valueOf(failure)) : verdict);
+            failingOnException(() -> examined(
+                    verdict == null ? Verdict.rejected("unreadable-introduction", String.valueOf(failure)) : verdict));
+        });
+    }
+
+    /** No deadline runs any more, so a step that throws must end the handshake, or all later handshakes would wait for its turn to end. */
+    private void failingOnException(Runnable step) {
+        terms.scheduler.attempt(() -> {
+            try {
+                step.run();
+            } catch (RuntimeException e) {
+                fail("handshake-failed", e.toString());
+                throw e;
+            }
         });
     }
 
