@@ -17,7 +17,6 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-discovery</artifactId></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-channel</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId></dependency>
@@ -29,5 +28,6 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId><type>test-jar</type></dependency>
   </dependencies>
 </project>

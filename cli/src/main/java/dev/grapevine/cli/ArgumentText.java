@@ -3,9 +3,9 @@ package dev.grapevine.cli;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Text on the command line, refused if the terminal or a script has sent it in another encoding: nobody could read what is stored of it. */
+/** Text on the command line, refused if the terminal or a script has sent it in another encoding: nobody could read the stored text. */
 class ArgumentText implements ITypeConverter<String> {
-    /** What Java makes of bytes that are no text to it. */
+    /** The character that Java puts in place of bytes that it cannot decode. */
     private static final char UNREADABLE = '\ufffd';
 
     @Override

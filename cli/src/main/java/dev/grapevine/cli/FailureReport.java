@@ -12,7 +12,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * Java 17 would leave that type out of the archive of classes, and open the libraries at each start to find it.
  */
 final class FailureReport implements IExecutionExceptionHandler, IParameterExceptionHandler {
-    /** Without the page of options that would push the reason out of sight; who gives no command sees which there are. */
+    /** Without the page of options that would push the reason out of sight; a user who gives no command sees the list of commands. */
     @Override
     public int handleParseException(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();

@@ -81,7 +81,7 @@ public final class Grapevine {
         return commandLineFor(List.of(words)).execute(words);
     }
 
-    /** {@code help channel join} is {@code channel join --help}; picocli's own command knows one word only, and complains of others. */
+    /** {@code help channel join} is {@code channel join --help}; picocli's own command knows one word only, and rejects further words. */
     static String[] asOption(String... arguments) {
         if (arguments.length <= 2 || !arguments[0].equals("help")) {
             return arguments;
@@ -106,8 +106,8 @@ public final class Grapevine {
     }
 
     /**
-     * Enough to understand these words, since reading the options of a command takes longer than most commands themselves: the command that they
-     * begin with, or all, of which those that they do not name have a name and a description only.
+     * A parser with no more commands than the arguments need, since reading a command's options takes longer than most commands run. Commands
+     * that the arguments do not name get only a name and a description.
      */
     private static CommandLine commandLineFor(List<String> words) {
         return with(COMMANDS.stream()
@@ -118,7 +118,7 @@ public final class Grapevine {
                         .map(type -> words.contains(name(type)) ? new CommandLine(type) : outline(type))));
     }
 
-    /** Without the other commands of its own if the second word is one. */
+    /** If the second word names a subcommand, the other subcommands are left out. */
     private static CommandLine called(Class<?> type, List<String> words) {
         return Stream.of(type.getAnnotation(Command.class).subcommands())
                 .filter(part -> words.indexOf(name(part)) == 1)

@@ -31,7 +31,7 @@ public final class Input {
     /**
      * Reads a protobuf message.
      *
-     * @param what its name, for the error
+     * @param what the name of the input, for the error
      * @throws CommandFailure if the file cannot be read or holds something else
      */
     public static <M extends MessageLite> M parse(Path file, Parser<M> parser, String what) {
@@ -67,7 +67,7 @@ public final class Input {
      * Whatever a verdict has accepted.
      *
      * @param otherwise begins the message of the failure, which ends with the reason of the refusal
-     * @throws CommandFailure if it was refused
+     * @throws CommandFailure if the input was refused
      */
     public static <T> T accepted(Verdict<T> verdict, String otherwise) {
         if (!verdict.isAccepted()) {

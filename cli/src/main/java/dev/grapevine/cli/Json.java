@@ -18,7 +18,7 @@ import java.util.Map;
 
 /** JSON as the command prints it. */
 public final class Json {
-    /** Made when it is first needed: most commands print what needs no mapper. */
+    /** The mapper is made on first use, since most commands print without it. */
     private static final class Mappers {
         private static final ObjectMapper OF_MESSAGES = new ObjectMapper();
         private static final ObjectMapper OF_MEASUREMENTS = new ObjectMapper()
@@ -33,7 +33,7 @@ public final class Json {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    /** Measured values by name: numbers, texts, lists, records and maps of the same. Fractions have three decimals. */
+    /** Measured values by name: numbers, texts, lists, records and maps of such values. Fractions have three decimals. */
     public static JsonNode of(Map<String, ?> measurements) {
         return Mappers.OF_MEASUREMENTS.valueToTree(measurements);
     }

@@ -35,7 +35,7 @@ public final class Output {
         spec.commandLine().getErr().flush();
     }
 
-    /** Does something, and says on stderr how far it has come, where that takes longer than two seconds and as often as there is news. */
+    /** Runs a task. If the task takes longer than two seconds, each change of its progress is printed on stderr. */
     public <T> T during(Supplier<String> state, Supplier<T> task) {
         Timer ticker = new Timer("progress", true);
         TimerTask tick = new TimerTask() {
@@ -58,7 +58,7 @@ public final class Output {
         }
     }
 
-    /** As the other, for what has no result. */
+    /** Runs a task that has no result, and tells of its progress likewise. */
     public void during(Supplier<String> state, Runnable task) {
         during(state, () -> {
             task.run();

@@ -58,17 +58,7 @@ class HouseRulesTest {
             entry("cluster", List.of("proto", "crypto", "data", "comm", "discovery", "gossip", "node")),
             entry(
                     "services",
-                    List.of(
-                            "proto",
-                            "crypto",
-                            "comm",
-                            "discovery",
-                            "channel",
-                            "state",
-                            "ledger",
-                            "chaincode",
-                            "node",
-                            "cluster")),
+                    List.of("proto", "crypto", "comm", "discovery", "state", "ledger", "chaincode", "node", "cluster")),
             entry("orderer", List.of("proto", "crypto", "comm", "node", "services")),
             entry("peer", BELOW_PEER),
             entry(

@@ -9,12 +9,12 @@ import java.util.List;
  * the preferred size; a transaction larger than that gets a block of its own. Time is the caller's business.
  */
 final class BatchCutter {
-    private final List<Pending> batch = new ArrayList<>();
+    private final List<PendingEnvelope> batch = new ArrayList<>();
     private long bytes;
 
     /** Adds a transaction; returns the batches that are complete now, in their order: none, one or two. */
-    List<List<Pending>> add(Pending transaction, BatchLimits limits) {
-        List<List<Pending>> complete = new ArrayList<>();
+    List<List<PendingEnvelope>> add(PendingEnvelope transaction, BatchLimits limits) {
+        List<List<PendingEnvelope>> complete = new ArrayList<>();
         boolean alone = transaction.size() > limits.preferredMaxBytes();
         if (!batch.isEmpty() && (alone || bytes + transaction.size() > limits.preferredMaxBytes())) {
             complete.add(cut());
@@ -32,8 +32,8 @@ final class BatchCutter {
     }
 
     /** Takes what has come together so far. */
-    List<Pending> cut() {
-        List<Pending> taken = List.copyOf(batch);
+    List<PendingEnvelope> cut() {
+        List<PendingEnvelope> taken = List.copyOf(batch);
         batch.clear();
         bytes = 0;
         return taken;

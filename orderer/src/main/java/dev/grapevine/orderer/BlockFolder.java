@@ -37,20 +37,20 @@ final class BlockFolder {
     }
 
     /**
-     * Opens or creates a folder, of which the caller sees to it that no other process writes there.
+     * Opens or creates a folder. The caller makes sure that no other process writes there.
      *
-     * @throws IOException if blocks are missing, or those that the first version has written there cannot be converted
+     * @throws IOException if blocks are missing, or blocks in the format of the first version cannot be converted
      */
     static BlockFolder open(Path folder) throws IOException {
         BlockFolder opened = new BlockFolder(folder);
-        EarlierBlocks.convert(folder.resolve("blocks"), opened);
+        LegacyBlockFile.convert(folder.resolve("blocks"), opened);
         return opened;
     }
 
     /**
-     * The same for a chain that is still to begin.
+     * Opens or creates the folder of a chain that is still to begin.
      *
-     * @throws IOException if there is one
+     * @throws IOException if the folder has a chain
      */
     static BlockFolder begin(Path folder) throws IOException {
         BlockFolder opened = open(folder);
@@ -71,7 +71,7 @@ final class BlockFolder {
     /**
      * A stored block.
      *
-     * @throws IOException if it cannot be read, or is damaged
+     * @throws IOException if the block cannot be read, or is damaged
      */
     Block read(long number) throws IOException {
         Block block = Block.parseFrom(Files.readAllBytes(file(number)));

@@ -19,10 +19,10 @@ interface BroadcastRules {
 
     BatchLimits batch();
 
-    /** Why this request does not satisfy {@code /Channel/Writers}, if so. */
+    /** Why this request does not satisfy {@code /Channel/Writers}; empty if it does. */
     Optional<Rejection> mayWrite(SignedData request);
 
-    /** Why this request does not satisfy {@code /Channel/Readers}, if so. */
+    /** Why this request does not satisfy {@code /Channel/Readers}; empty if it does. */
     Optional<Rejection> mayRead(SignedData request);
 
     /** When the requester's certificate expires; empty if that cannot be told. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One Broadcast call. Envelopes are ordered and answered on the orderer's thread, in the order they came; the
  * first refusal ends the call, as with Fabric's orderers. Answers wait for the disk, and so for the block: all envelopes under way are in one
- * that the channel's limits bound, and a client that reads its answers is read from until it is full.
+ * block, which the channel's limits bound. A client that reads its answers may send until that block is full.
  */
 final class BroadcastStream implements StreamObserver<Envelope> {
     private final ServerCallStreamObserver<BroadcastResponse> client;

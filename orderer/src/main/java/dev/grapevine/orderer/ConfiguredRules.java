@@ -20,7 +20,7 @@ record ConfiguredRules(ChannelConfig config, BatchLimits batch) implements Broad
     private static final String WRITERS = "/Channel/Writers";
     private static final String READERS = "/Channel/Readers";
 
-    /** Reads them out of a configuration block. */
+    /** Reads the rules out of a configuration block. */
     static Verdict<BroadcastRules> read(Block block, SignatureProvider provider) {
         return ChannelConfig.ofBlock(block, provider).then(ConfiguredRules::of);
     }

@@ -97,10 +97,10 @@ public final class DevelopmentOrderer implements AutoCloseable {
     }
 
     /**
-     * Puts a chain that was made elsewhere into the folder of a service that does not run. It is served when the service is opened.
+     * Puts a chain that was made elsewhere into the folder of a service that does not run. The channel is served once the service is opened.
      *
      * @param blocks from the genesis block on, signed by an orderer of the channel
-     * @throws IOException if it cannot be written, or there is one already
+     * @throws IOException if the chain cannot be written, or exists already
      */
     public static void store(Path folder, ChannelId channel, Iterator<Block> blocks) throws IOException {
         BlockFolder stored = BlockFolder.begin(folder.resolve(channel.name()));
@@ -121,7 +121,7 @@ public final class DevelopmentOrderer implements AutoCloseable {
     }
 
     /**
-     * Begins a channel. One that exists already is left as it is.
+     * Begins a channel. A channel that exists already is left as it is.
      *
      * @param genesis its block 0
      * @throws IOException if it cannot be written
@@ -161,7 +161,7 @@ public final class DevelopmentOrderer implements AutoCloseable {
      *
      * @param executor where blocks are read for Deliver streams
      * @param boundToTls whether Deliver requests must carry the hash of the client's TLS certificate
-     * @param clientCertificateHash that hash, of the call at hand
+     * @param clientCertificateHash the hash of the TLS certificate of the call at hand
      */
     public BindableService service(Executor executor, boolean boundToTls, Supplier<ByteString> clientCertificateHash) {
         DeliverService.Limits limits = new DeliverService.Limits(clock, TIME_WINDOW, boundToTls);

@@ -43,7 +43,7 @@ final class OrderingChannel {
     void order(Submission submission, Consumer<BroadcastResponse> answer) {
         Optional<BroadcastResponse> refusal =
                 broken == null ? submission.refusal(chain.rules(), thread.wallTime()) : Optional.of(brokenAnswer());
-        Pending pending = new Pending(submission.entry(), submission.size(), answer);
+        PendingEnvelope pending = new PendingEnvelope(submission.entry(), submission.size(), answer);
         if (refusal.isPresent()) {
             answer.accept(refusal.get());
         } else if (submission.isUpdate()) {
@@ -55,7 +55,7 @@ final class OrderingChannel {
     }
 
     /** A configuration update gets a block of its own after everything that came before it. */
-    private void configure(Envelope envelope, Pending update) {
+    private void configure(Envelope envelope, PendingEnvelope update) {
         if (!cutter.isEmpty()) {
             write(cutter.cut());
         }
@@ -82,8 +82,8 @@ final class OrderingChannel {
         }
     }
 
-    private void write(List<Pending> batch) {
-        List<ByteString> entries = batch.stream().map(Pending::entry).toList();
+    private void write(List<PendingEnvelope> batch) {
+        List<ByteString> entries = batch.stream().map(PendingEnvelope::entry).toList();
         writing(batch, () -> chain.append(self, entries));
     }
 
@@ -91,7 +91,7 @@ final class OrderingChannel {
         void run() throws IOException;
     }
 
-    private void writing(List<Pending> batch, Write write) {
+    private void writing(List<PendingEnvelope> batch, Write write) {
         BroadcastResponse answer = Responses.SUCCESS;
         try {
             write.run();
@@ -102,7 +102,7 @@ final class OrderingChannel {
             log.error(broken, e);
             answer = brokenAnswer();
         }
-        for (Pending transaction : batch) {
+        for (PendingEnvelope transaction : batch) {
             transaction.done().accept(answer);
         }
     }
@@ -111,7 +111,7 @@ final class OrderingChannel {
         return Responses.of(Status.SERVICE_UNAVAILABLE, new Rejection("broken", String.valueOf(broken)));
     }
 
-    /** Answers what still waits for a block, which will not come any more. */
+    /** Refuses the envelopes that still wait for a block, since no more blocks will be cut. */
     void close() {
         broken = "the orderer has stopped";
         timeout.cancel();

@@ -51,7 +51,7 @@ record Submission(Envelope envelope, ByteString entry, String channel, int type,
         return type == HeaderType.CONFIG_UPDATE_VALUE;
     }
 
-    /** Why it may not be ordered under these rules, if so; the answer to its sender. */
+    /** The refusal for the sender if the envelope may not be ordered under these rules; else empty. */
     Optional<BroadcastResponse> refusal(BroadcastRules rules, Instant now) {
         Optional<Rejection> malformed = wellFormed(rules.batch());
         if (malformed.isPresent()) {

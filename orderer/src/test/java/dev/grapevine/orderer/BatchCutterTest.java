@@ -44,7 +44,7 @@ class BatchCutterTest {
     void keepsEveryTransactionOnceInOrderAndEveryBatchWithinLimits(
             @ForAll List<@IntRange(min = 1, max = 150) Integer> sizes) {
         BatchCutter fresh = new BatchCutter();
-        List<List<Pending>> batches = new ArrayList<>();
+        List<List<PendingEnvelope>> batches = new ArrayList<>();
         sizes.forEach(size -> batches.addAll(fresh.add(pending(size), LIMITS)));
         if (!fresh.isEmpty()) {
             batches.add(fresh.cut());
@@ -55,22 +55,22 @@ class BatchCutterTest {
         assertThat(batches).allSatisfy(batch -> {
             assertThat(batch).hasSizeBetween(1, 3);
             assertThat(batch.size() == 1
-                            || batch.stream().mapToLong(Pending::size).sum() <= 100)
+                            || batch.stream().mapToLong(PendingEnvelope::size).sum() <= 100)
                     .isTrue();
         });
     }
 
-    private List<List<Pending>> add(int size) {
+    private List<List<PendingEnvelope>> add(int size) {
         return cutter.add(pending(size), LIMITS);
     }
 
-    private static Pending pending(int size) {
-        return new Pending(ByteString.EMPTY, size, answer -> {});
+    private static PendingEnvelope pending(int size) {
+        return new PendingEnvelope(ByteString.EMPTY, size, answer -> {});
     }
 
-    private static List<List<Long>> sizes(List<List<Pending>> batches) {
+    private static List<List<Long>> sizes(List<List<PendingEnvelope>> batches) {
         return batches.stream()
-                .map(batch -> batch.stream().map(Pending::size).toList())
+                .map(batch -> batch.stream().map(PendingEnvelope::size).toList())
                 .toList();
     }
 }

@@ -1,6 +1,6 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.chaincode.proposal.ProposedCall;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.ledger.chain.ChannelPrivateData;
@@ -38,7 +38,7 @@ record EndorsedPrivateData(NodeChannels channels, PeerNode node, Scheduler loop,
     private static final String NO_MEMBER = "not-a-member";
 
     /** Completes when that is so; fails with an {@link EndorsementException} if it cannot be. */
-    CompletableFuture<Void> secure(ProposedCall call, TxPvtReadWriteSetWithConfigInfo data) {
+    CompletableFuture<Void> secure(UnpackedProposal call, TxPvtReadWriteSetWithConfigInfo data) {
         ChannelPrivateData own = channels.open()
                 .find(new ChannelId(call.channel()))
                 .flatMap(channel -> channel.ledger().privateData())
@@ -49,7 +49,7 @@ record EndorsedPrivateData(NodeChannels channels, PeerNode node, Scheduler loop,
         return kept.thenCompose(done -> distribute(new ChannelId(call.channel()), sets));
     }
 
-    private static List<PrivateWrites> sets(ProposedCall call, TxPvtReadWriteSetWithConfigInfo data) {
+    private static List<PrivateWrites> sets(UnpackedProposal call, TxPvtReadWriteSetWithConfigInfo data) {
         List<PrivateWrites> sets = new ArrayList<>();
         for (NsPvtReadWriteSet chaincode : data.getPvtRwset().getNsPvtRwsetList()) {
             CollectionConfigPackage defined = data.getCollectionConfigsMap()

@@ -21,6 +21,7 @@ import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.ServedChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -129,13 +130,8 @@ public final class GossipPeer extends GossipMember {
      * or the channel is not joined.
      */
     public CompletableFuture<Optional<Block>> block(ChannelId channel, long number) {
-        return runtime.onServices(() -> runtime.parts()
-                .channels()
-                .open()
-                .find(channel)
-                .filter(found -> Long.compareUnsigned(number, found.height()) < 0
-                        && Long.compareUnsigned(number, found.first()) >= 0)
-                .map(found -> found.block(number)));
+        return runtime.onServices(
+                () -> runtime.parts().channels().open().find(channel).flatMap(found -> found.block(number)));
     }
 
     /**
@@ -147,7 +143,8 @@ public final class GossipPeer extends GossipMember {
         return runtime.parts()
                 .channels()
                 .open()
-                .ledger(channel)
+                .find(channel)
+                .map(ServedChannel::readable)
                 .orElseThrow(() -> new IllegalStateException(
                         "channel " + channel + " is not joined: join it before its ledger is read"));
     }
@@ -229,7 +226,7 @@ public final class GossipPeer extends GossipMember {
         NetworkPage.addTo(
                 pages,
                 () -> runtime.ask(parts -> NetworkView.of(parts.member())),
-                channel -> parts().channels().open().ledger(channel),
+                channel -> parts().channels().open().find(channel).map(ServedChannel::readable),
                 this::health);
     }
 

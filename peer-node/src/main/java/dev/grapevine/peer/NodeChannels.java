@@ -20,13 +20,13 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.Leadership;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.state.CatchUpProgress;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -42,7 +42,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Joins, opens and leaves channels, one at a time. Waits for the disk and for the loop; not to be used on the loop. */
-final class NodeChannels implements ServedChannels {
+final class NodeChannels implements ChannelAdministration {
     private static final Logger log = LoggerFactory.getLogger(NodeChannels.class);
     /** Channels that are opened at once: most of the time goes to waiting for the disk. */
     private static final int LANES = 8;
@@ -56,14 +56,14 @@ final class NodeChannels implements ServedChannels {
     private final Scheduler loop;
     private final LoopCalls calls;
     private final Executor services;
-    private final OpenChannels open;
+    private final ServedChannels open;
     /** The channel that an administrator wanted to join last, if this node failed. */
     private volatile Map<ChannelId, String> unjoined = Map.of();
 
     private final SnapshotJoining snapshots = new SnapshotJoining(this::joinWith);
     private final AtomicBoolean opening = new AtomicBoolean();
     private boolean frozen;
-    private Consumer<OpenChannel> whenOpened = channel -> {};
+    private Consumer<ServedChannel> whenOpened = channel -> {};
 
     NodeChannels(
             LedgerDirectory ledgers,
@@ -84,11 +84,11 @@ final class NodeChannels implements ServedChannels {
         this.loop = loop;
         this.calls = calls;
         this.services = services;
-        this.open = new OpenChannels(options.node().storage());
+        this.open = new ServedChannels(options.node().storage());
     }
 
     /** Sets who is told of every channel that is open from now on. */
-    void whenOpened(Consumer<OpenChannel> listener) {
+    void whenOpened(Consumer<ServedChannel> listener) {
         whenOpened = listener;
     }
 
@@ -247,7 +247,7 @@ final class NodeChannels implements ServedChannels {
             ledger.close();
             return Verdict.rejected(settings.rejection());
         }
-        OpenChannel served = new OpenChannel(ledger, services, trust, access);
+        ServedChannel served = new ServedChannel(ledger, services, trust.crypto(), access);
         calls.await(() -> node.join(settings.value(), ledger, new StoredPrivateData(ledger, loop)));
         open.add(served);
         whenOpened.accept(served);
@@ -261,7 +261,7 @@ final class NodeChannels implements ServedChannels {
             unjoined = Map.of();
         }
         boolean unopened = open.unopened().containsKey(channel);
-        Optional<OpenChannel> left = open.remove(channel);
+        Optional<ServedChannel> left = open.remove(channel);
         if (left.isPresent()) {
             calls.await(() -> {
                 node.leave(channel);
@@ -279,16 +279,6 @@ final class NodeChannels implements ServedChannels {
         } catch (IOException e) {
             return Verdict.rejected("not-noted", "left " + channel + " until the next start only: " + e.getMessage());
         }
-    }
-
-    @Override
-    public List<ChannelId> names() {
-        return open.names();
-    }
-
-    @Override
-    public Optional<ServedChannel> find(String name) {
-        return open.channel(name);
     }
 
     @Override
@@ -314,7 +304,7 @@ final class NodeChannels implements ServedChannels {
     }
 
     /** Those that are open, for whoever asks for something in them. */
-    OpenChannels open() {
+    ServedChannels open() {
         return open;
     }
 
@@ -328,7 +318,7 @@ final class NodeChannels implements ServedChannels {
 
     /** Closes all ledgers, after the node has stopped. */
     synchronized void close() {
-        for (OpenChannel channel : open.all()) {
+        for (ServedChannel channel : open.all()) {
             open.remove(channel.id());
             channel.ledger().close();
         }

@@ -1,8 +1,6 @@
 package dev.grapevine.peer;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cluster.Roster;
-import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.ledger.chain.LedgerDirectory;
 import dev.grapevine.ledger.chain.PrivateDataSettings;
@@ -21,7 +19,7 @@ import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.services.plan.EndorsementPlans;
+import dev.grapevine.services.ChannelAccess;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Clock;
@@ -44,7 +42,7 @@ final class PeerParts implements NodeParts {
     private final NodeRuntime<PeerParts> runtime;
     private final PeerNode node;
     private final NodeChannels channels;
-    private final PeerChaincodes chaincodes;
+
     private final HealthWatch watch;
     private final List<ServerServiceDefinition> services;
 
@@ -63,7 +61,7 @@ final class PeerParts implements NodeParts {
                 LedgerDirectory.open(options.node().storage().resolve("ledgers"), options.snapshots(), meters);
         runtime.atEnd(ledgers::close);
         node = runtime.calls().await(() -> new PeerNode(ports(trust, transport), options.settings()));
-        ChannelAccess access = new ChannelAccess(trust, Clock.systemUTC());
+        ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());
         channels = new NodeChannels(
                 ledgers,
                 validation(),
@@ -75,35 +73,9 @@ final class PeerParts implements NodeParts {
                 runtime.calls(),
                 resources.services());
         runtime.atEnd(channels::close);
-        chaincodes = PeerChaincodes.of(
-                options,
-                resources,
-                channels,
-                trust,
-                new EndorsedPrivateData(
-                        channels,
-                        node,
-                        runtime.loop(),
-                        options.node().identity().pkiId()));
-        runtime.atEnd(chaincodes::close);
-        ChaincodeAnnouncements announcements =
-                new ChaincodeAnnouncements(chaincodes, node, runtime.calls(), resources.services());
-        channels.whenOpened(announcements::opened);
-        chaincodes.whenInstalled(announcements::installed);
         watch = new HealthWatch(runtime.loop(), node);
-        VisiblePeers visible = new VisiblePeers(node, runtime.calls());
-        EndorsementPlans plans = new EndorsementPlans(channels.open()::endorsed, visible::ofChannel);
-        services = PeerServices.of(
-                options,
-                resources.services(),
-                channels,
-                chaincodes,
-                access,
-                visible,
-                plans,
-                PeerGateway.of(options, resources, runtime, node, channels, chaincodes, access, plans),
-                MemberAdmin.Uses.of(runtime, new Roster(node)),
-                transport.tlsCertificateHash());
+        PeerServices forClients = new PeerServices(options, resources, runtime, node, channels, access);
+        services = forClients.all(forClients.chaincodes(), transport.tlsCertificateHash());
     }
 
     private PeerPorts ports(ConfiguredTrust trust, GrpcTransport transport) {

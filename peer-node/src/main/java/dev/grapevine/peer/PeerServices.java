@@ -1,85 +1,146 @@
 package dev.grapevine.peer;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.conversation.Invocation;
+import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
+import dev.grapevine.cluster.Roster;
 import dev.grapevine.cluster.admin.AdminGate;
 import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.comm.grpc.Admission;
+import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.node.NodeOptions;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.server.ClientCertificates;
 import dev.grapevine.node.server.GossipServer;
-import dev.grapevine.services.AccessControl;
+import dev.grapevine.peer.config.ChaincodeSettings;
+import dev.grapevine.peer.config.GatewaySettings;
+import dev.grapevine.peer.config.ServiceSettings;
+import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.services.AccessControl.LocalRole;
+import dev.grapevine.services.ChannelAccess;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.services.admin.AdminService;
 import dev.grapevine.services.admin.SnapshotService;
 import dev.grapevine.services.deliver.BlockEventService;
 import dev.grapevine.services.deliver.DeliverService;
 import dev.grapevine.services.discovery.DiscoveryService;
-import dev.grapevine.services.endorser.ApplicationChaincodes;
+import dev.grapevine.services.endorser.ChaincodeHost;
 import dev.grapevine.services.endorser.EndorserService;
+import dev.grapevine.services.endorser.HostedChaincodes;
+import dev.grapevine.services.gateway.Connections;
+import dev.grapevine.services.gateway.GatewayPorts;
 import dev.grapevine.services.gateway.GatewayService;
-import dev.grapevine.services.plan.EndorsementPlans;
+import dev.grapevine.services.gateway.GatewayTimeouts;
 import io.grpc.ServerServiceDefinition;
-import java.time.Clock;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.Optional;
 
-/** The services of a peer for its clients. */
-final class PeerServices {
-    private PeerServices() {}
+/**
+ * Puts together the services of a peer for its clients.
+ *
+ * @param administration joins and leaves channels, and has the open ones
+ */
+record PeerServices(
+        PeerOptions options,
+        NodeResources resources,
+        NodeRuntime<PeerParts> runtime,
+        PeerNode node,
+        NodeChannels administration,
+        ChannelAccess access) {
+
+    /** The chaincodes of applications. They are closed with the peer. */
+    HostedChaincodes chaincodes() throws IOException {
+        ChaincodeSettings settings = options.services().chaincode();
+        SigningIdentity self = options.node().identity();
+        ChaincodeHost host = new ChaincodeHost(
+                self,
+                options.node().storage().resolve("lifecycle").resolve("chaincodes"),
+                new Invocation.Limits(
+                        settings.queryResults(),
+                        new OwnCollection(self.mspId().name(), settings.requiredCopies(), settings.copies())),
+                settings.executeTimeout(),
+                settings.startTimeout(),
+                resources,
+                new EndorsedPrivateData(administration, node, runtime.loop(), self.pkiId())::secure,
+                (channel, here) -> runtime.loop()
+                        .execute(() -> node.channel(channel).ifPresent(joined -> joined.updateChaincodes(here))));
+        HostedChaincodes chaincodes = new HostedChaincodes(host, administration.open(), access);
+        runtime.atEnd(chaincodes::close);
+        administration.whenOpened(chaincodes::opened);
+        return chaincodes;
+    }
 
     /** @param tlsCertificateHash of the certificate that the peer's server presents */
-    static List<ServerServiceDefinition> of(
-            PeerOptions options,
-            Executor executor,
-            NodeChannels channels,
-            ApplicationChaincodes chaincodes,
-            AccessControl access,
-            VisiblePeers peers,
-            EndorsementPlans plans,
-            GatewayService gateway,
-            MemberAdmin.Uses uses,
-            ByteString tlsCertificateHash) {
+    List<ServerServiceDefinition> all(HostedChaincodes chaincodes, ByteString tlsCertificateHash) {
+        ServiceSettings settings = options.services();
+        ServedChannels channels = administration.open();
+        VisiblePeers peers = new GossipedPeers(node, runtime.calls());
+        EndorserService endorser = new EndorserService(
+                channels, administration, access, options.node().identity(), chaincodes);
+        boolean boundToTls =
+                options.node().tls().filter(NodeOptions.Tls::clientAuthRequired).isPresent();
+
         List<ServerServiceDefinition> services = new ArrayList<>();
-        DeliverService.Limits limits = new DeliverService.Limits(
-                Clock.systemUTC(),
-                options.services().authenticationTimeWindow(),
-                options.node().tls().filter(NodeOptions.Tls::clientAuthRequired).isPresent());
-        services.add(GossipServer.forClients(
-                new EndorserService(channels, access, options.node().identity(), chaincodes),
-                Admission.limit(options.services().endorserConcurrency())));
-        services.add(GossipServer.forClients(
-                new BlockEventService(
-                        channels.open()::chain,
-                        channels.open()::filteredChain,
-                        limits,
-                        executor,
-                        ClientCertificates::current),
-                Admission.limit(options.services().deliverConcurrency())));
+        services.add(GossipServer.forClients(endorser, Admission.limit(settings.endorserConcurrency())));
+        services.add(GossipServer.forClients(blockEvents(boundToTls), Admission.limit(settings.deliverConcurrency())));
         services.add(GossipServer.forClients(new SnapshotService(channels, access)));
         services.add(GossipServer.forClients(new AdminService(
                 channels,
+                administration,
                 access,
                 peers,
-                uses,
-                new AdminGate.Binding(limits.boundToTls(), tlsCertificateHash),
-                limits.clock(),
+                MemberAdmin.Uses.of(runtime, new Roster(node)),
+                new AdminGate.Binding(boundToTls, tlsCertificateHash),
+                access.clock(),
                 ClientCertificates::current)));
-        if (options.services().discoveryEnabled()
-                && options.services().gateway().enabled()) {
+        if (settings.discoveryEnabled() && settings.gateway().enabled()) {
             services.add(GossipServer.forClients(
-                    gateway, Admission.limit(options.services().gateway().concurrency())));
+                    gateway(peers, endorser), Admission.limit(settings.gateway().concurrency())));
         }
-        if (options.services().discoveryEnabled()) {
-            services.add(GossipServer.forClients(new DiscoveryService(
-                    channels,
-                    access,
-                    peers,
-                    plans,
-                    options.services().orgMembersAllowedAccess() ? LocalRole.MEMBER : LocalRole.ADMIN,
-                    limits.boundToTls(),
-                    ClientCertificates::current)));
+        if (settings.discoveryEnabled()) {
+            LocalRole role = settings.orgMembersAllowedAccess() ? LocalRole.MEMBER : LocalRole.ADMIN;
+            services.add(GossipServer.forClients(
+                    new DiscoveryService(channels, access, peers, role, boundToTls, ClientCertificates::current)));
         }
         return services;
+    }
+
+    private BlockEventService blockEvents(boolean boundToTls) {
+        ServedChannels channels = administration.open();
+        return new BlockEventService(
+                name -> channels.find(name).map(channel -> channel.forReadersOf(ServedChannel.BLOCK_EVENTS)),
+                name -> channels.find(name).map(channel -> channel.forReadersOf("event/FilteredBlock")),
+                new DeliverService.Limits(access.clock(), options.services().authenticationTimeWindow(), boundToTls),
+                resources.services(),
+                ClientCertificates::current);
+    }
+
+    private GatewayService gateway(VisiblePeers peers, EndorserService endorser) {
+        GatewaySettings settings = options.services().gateway();
+        Optional<NodeOptions.Tls> tls = options.node().tls();
+        Connections connections = new Connections(
+                resources.network(),
+                resources.services(),
+                new Connections.Tls(
+                        tls.isPresent(), tls.map(secured -> secured.client().keyManager())),
+                settings.dialTimeout());
+        runtime.atEnd(connections::close);
+        return new GatewayService(
+                new GatewayPorts(
+                        administration.open(),
+                        peers,
+                        GatewayPorts.Planner.BY_POLICIES,
+                        connections,
+                        endorser,
+                        options.settings().discovery().endpoint(),
+                        resources.services(),
+                        access.clock()),
+                new GatewayTimeouts(settings.endorsementTimeout(), settings.broadcastTimeout()),
+                options.settings().deliver().addressOverrides());
     }
 }

@@ -93,8 +93,9 @@ class EarlierVersionsTest {
 
             eventually(() -> assertThat(peer.data(Scope.EVERYBODY).map("routes").get("billing"))
                     .contains(ByteString.copyFromUtf8("10.0.0.1:80")));
-            ServedChannel channel = peer.parts().channels().find("recorded").orElseThrow();
-            assertThat(channel.snapshots().value().pending()).containsExactly(1000L);
+            ServedChannel channel =
+                    peer.parts().channels().open().find("recorded").orElseThrow();
+            assertThat(channel.ledger().snapshots().orElseThrow().pending()).containsExactly(1000L);
         }
     }
 

@@ -7,20 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
 import dev.grapevine.ledger.compose.DefinedChaincode;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.node.TestOrganisation;
-import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyChanges;
 import dev.grapevine.proto.state.KeyState;
 import dev.grapevine.proto.state.KeyStates;
-import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.TestProposal;
 import dev.grapevine.services.endorser.EndorserService;
 import io.grpc.ManagedChannel;
@@ -28,7 +25,6 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -206,24 +202,14 @@ class ValidatingPeerTest {
 
     /** Asks the system chaincode for keys, as somebody who may read the channel. */
     private static ByteString ask(GossipPeer peer, SigningIdentity self, String... arguments) throws Exception {
-        AccessControl open = new AccessControl() {
-            @Override
-            public Optional<Rejection> checkLocal(LocalRole role, SignedData caller) {
-                return Optional.empty();
-            }
-
-            @Override
-            public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
-                return Optional.empty();
-            }
-        };
+        ScriptedPeer open = new ScriptedPeer();
         TestProposal proposal = new TestProposal(
                 "a reader",
                 "grapevine",
                 Stream.of(arguments).map(ByteString::copyFromUtf8).toList());
         proposal.channel.setChannelId(CHANNEL.name());
         CompletableFuture<Response> answer = new CompletableFuture<>();
-        new EndorserService(peer.parts().channels(), open, self)
+        new EndorserService(peer.parts().channels().open(), open, open, self, open)
                 .processProposal(proposal.signed(), new StreamObserver<>() {
                     @Override
                     public void onNext(ProposalResponse response) {

@@ -13,7 +13,7 @@ public interface AccessControl {
         ADMIN
     }
 
-    /** Why the caller may not act on this node as a whole, if so. */
+    /** Why the caller may not act on this node as a whole; empty if the caller may. */
     Optional<Rejection> checkLocal(LocalRole role, SignedData caller);
 
     /**

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The leader of this node's organisation in a channel, as far as the node knows.
  *
- * @param leader empty while it knows of none
- * @param ours whether it is this node itself
+ * @param leader empty while the node knows of no leader
+ * @param ours whether this node itself leads
  */
 public record Leadership(MspId organisation, Optional<PkiId> leader, boolean ours) {}

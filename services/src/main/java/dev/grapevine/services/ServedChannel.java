@@ -1,65 +1,155 @@
 package dev.grapevine.services;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.chaincode.proposal.EndorsingChannel;
+import dev.grapevine.crypto.NetworkTrust;
+import dev.grapevine.crypto.ValidIdentity;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.chain.Chain;
 import dev.grapevine.ledger.chain.ChannelState;
-import dev.grapevine.ledger.chain.SnapshotRequests;
+import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.deliver.DeliverChain;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.BlockchainInfo;
-import org.hyperledger.fabric.protos.common.Config;
-import org.hyperledger.fabric.protos.discovery.ConfigResult;
-import org.hyperledger.fabric.protos.peer.ProcessedTransaction;
 
-/** One channel's ledger and configuration, for queries. Its {@link DeliverChain} side checks {@code event/Block}. */
-public interface ServedChannel extends DeliverChain {
-    ChannelId id();
+/** A channel as the services see it: its ledger, its configuration, and who may use which of its resources. Safe from any thread. */
+public final class ServedChannel implements EndorsingChannel {
+    /** Fabric's name for the right to read whole blocks. */
+    public static final String BLOCK_EVENTS = "event/Block";
 
-    /** Fabric's words for why blocks and transactions before the {@linkplain #first first block} cannot be had. */
-    static String beginning(ServedChannel channel) {
-        return "The ledger is bootstrapped from a snapshot. First available block = [" + channel.first() + "]";
+    private final RocksLedger ledger;
+    private final ChannelLedger readable;
+    private final NetworkTrust trust;
+    private final AccessControl access;
+
+    /** @param readers where the questions to {@link #readable} are answered */
+    public ServedChannel(RocksLedger ledger, Executor readers, NetworkTrust trust, AccessControl access) {
+        this.ledger = ledger;
+        this.readable = new ChannelLedger(ledger, readers);
+        this.trust = trust;
+        this.access = access;
     }
 
-    BlockchainInfo info();
+    public ChannelId id() {
+        return ledger.channel();
+    }
 
-    Optional<Block> blockByHash(ByteString headerHash);
+    /** The ledger itself, whose methods may wait for the disk. */
+    public RocksLedger ledger() {
+        return ledger;
+    }
 
-    Optional<Block> blockByTransaction(String transactionId);
+    /** The ledger as programs and the gateway read it: by futures and streams. */
+    public ChannelLedger readable() {
+        return readable;
+    }
 
-    Optional<ProcessedTransaction> transaction(String transactionId);
+    /** The stored blocks. */
+    public Chain chain() {
+        return ledger.chain();
+    }
 
-    /** Number of blocks whose transactions have been validated. */
-    long validatedHeight();
+    /** A stored block; empty if its number lies beyond the height, or before the snapshot that the channel was joined with. */
+    public Optional<Block> block(long number) {
+        boolean isHere = Long.compareUnsigned(number, chain().height()) < 0
+                && Long.compareUnsigned(number, chain().first()) >= 0;
+        return isHere ? chain().block(number).map(ServedChannel::parse) : Optional.empty();
+    }
 
-    /** Why no more will be; empty while all is well. */
-    Optional<String> obstacle();
+    private static Block parse(ByteString bytes) {
+        try {
+            return Block.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("a stored block does not parse", e);
+        }
+    }
 
-    /**
-     * Begins to compute codes, state and indexes anew.
-     *
-     * @param from number of the first block whose transactions are checked again
-     * @throws IllegalStateException if that is impossible, saying why
-     */
-    void rebuild(long from);
+    /** Fabric's words for why blocks and transactions before the first stored block cannot be had. */
+    public String beginning() {
+        return "The ledger is bootstrapped from a snapshot. First available block = [" + chain().first() + "]";
+    }
 
     /**
      * The world state after the last block.
      *
-     * @throws IllegalStateException if this peer has none, saying why
+     * @throws IllegalStateException if this peer has no state, saying why
      */
-    ChannelState state();
+    public ChannelState state() {
+        return ledger.currentState();
+    }
 
-    /** The newest configuration block; none if that lies before the {@linkplain #first first one} that is here. */
-    Optional<Block> configBlock();
+    @Override
+    public ChannelConfig config() {
+        return trust.config(id()).orElseThrow(() -> new IllegalStateException(id() + " has no configuration"));
+    }
 
-    /** The requests for snapshots of the ledger; refused if this node does not keep what belongs in them. */
-    Verdict<SnapshotRequests> snapshots();
+    @Override
+    public LedgerMoment moment() {
+        return ledger.moment();
+    }
 
-    /** The configuration in force. */
-    Config config();
+    @Override
+    public boolean hasTransaction(ByteString id) {
+        return state().hasTransaction(id);
+    }
 
-    /** The organisations' MSPs and the orderers' endpoints, as service discovery gives them. */
-    ConfigResult discoveryConfig();
+    /** Why a caller may not use a resource of the channel, such as {@code gateway/Submit}; empty if the caller may. */
+    public Optional<Rejection> authorise(String resource, SignedData caller) {
+        return access.checkChannel(id(), resource, caller);
+    }
+
+    /** The chain for a stream whose client needs the right to a resource. */
+    public DeliverChain forReadersOf(String resource) {
+        return new DeliverChain() {
+            @Override
+            public long height() {
+                return chain().height();
+            }
+
+            @Override
+            public long settledHeight() {
+                return ledger.settledHeight();
+            }
+
+            @Override
+            public long first() {
+                return chain().first();
+            }
+
+            @Override
+            public Block block(long number) {
+                return ServedChannel.this
+                        .block(number)
+                        .orElseThrow(() -> new IllegalStateException(id() + " has no block " + number));
+            }
+
+            @Override
+            public Runnable onChange(Runnable listener) {
+                return ledger.onChange(listener);
+            }
+
+            @Override
+            public long configSequence() {
+                return config().sequence();
+            }
+
+            @Override
+            public Optional<Rejection> authorise(SignedData request) {
+                return ServedChannel.this.authorise(resource, request);
+            }
+
+            @Override
+            public Optional<Instant> expiry(SignedData request) {
+                return trust.validate(request.identity()).accepted().map(ValidIdentity::notAfter);
+            }
+        };
+    }
 }

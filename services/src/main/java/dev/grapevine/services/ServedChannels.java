@@ -1,50 +1,80 @@
 package dev.grapevine.services;
 
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Verdict;
-import dev.grapevine.state.CatchUpProgress;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.File;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.hyperledger.fabric.protos.common.Block;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
 
-/** The channels of this node, as its services see them. */
-public interface ServedChannels {
-    /** Why a channel cannot be left that this node is not in. */
-    String NOT_JOINED = "not-joined";
+/** The channels that this node has open, and why it has not opened others that it is in. Safe from any thread. */
+public final class ServedChannels {
+    private final Path storage;
+    private final Map<ChannelId, ServedChannel> open = new ConcurrentSkipListMap<>();
+    private final Map<ChannelId, String> unopened = new ConcurrentSkipListMap<>();
 
-    /** The names of those that are open, in order. */
-    List<ChannelId> names();
+    /** @param storage this node's folder, of which clients learn nothing */
+    public ServedChannels(Path storage) {
+        this.storage = storage;
+    }
+
+    public void add(ServedChannel channel) {
+        open.put(channel.id(), channel);
+        unopened.remove(channel.id());
+    }
+
+    /** Notes that a channel cannot be opened; false if the same reason was noted before. */
+    public boolean fail(ChannelId channel, String why) {
+        return !why.equals(unopened.put(channel, why));
+    }
+
+    /** Forgets a channel, and returns it if it was open. */
+    public Optional<ServedChannel> remove(ChannelId channel) {
+        unopened.remove(channel);
+        return Optional.ofNullable(open.remove(channel));
+    }
+
+    public List<ChannelId> names() {
+        return List.copyOf(open.keySet());
+    }
+
+    public Collection<ServedChannel> all() {
+        return List.copyOf(open.values());
+    }
+
+    /** The channels that could not be opened, with the reasons. */
+    public Map<ChannelId, String> unopened() {
+        return new TreeMap<>(unopened);
+    }
+
+    public Optional<ServedChannel> find(ChannelId channel) {
+        return Optional.ofNullable(open.get(channel));
+    }
 
     /**
-     * A channel that is open.
+     * A channel for clients.
      *
-     * @return empty if this node is not in it
-     * @throws io.grpc.StatusRuntimeException if it is, and cannot open it; clients are told that
+     * @throws StatusRuntimeException if this node is in the channel and cannot open it: "no such channel" would look final to clients
      */
-    Optional<ServedChannel> find(String name);
-
-    /** The leader of this node's organisation in a channel; waits for the node's loop. Empty if the channel is not joined. */
-    Optional<Leadership> leadership(ChannelId channel);
-
-    /** How far a channel that is far behind the others has come; waits for the node's loop. Empty if it is not. */
-    Optional<CatchUpProgress> catchUp(ChannelId channel);
-
-    /** Joins a channel by its configuration block; waits until it is open or refused. */
-    Verdict<ChannelId> join(Block configBlock);
-
-    /**
-     * Joins a channel with a snapshot of its ledger, one at a time.
-     *
-     * @param snapshot a folder of this node
-     * @return done when the channel is open or refused; with a large snapshot that takes minutes
-     */
-    CompletableFuture<Verdict<ChannelId>> join(Path snapshot);
-
-    /** The snapshot that a channel is being joined with just now. */
-    Optional<Path> joiningWith();
-
-    /** Leaves a channel, also one that could not be opened; its ledger stays on disk. */
-    Verdict<ChannelId> leave(ChannelId channel);
+    public Optional<ServedChannel> find(String name) {
+        if (!ChannelId.isLegal(name)) {
+            return Optional.empty();
+        }
+        ChannelId channel = new ChannelId(name);
+        @Nullable String why = unopened.get(channel);
+        Optional<ServedChannel> found = find(channel);
+        if (found.isEmpty() && why != null) {
+            throw Status.UNAVAILABLE
+                    .withDescription("this peer is in channel '" + name + "' and cannot open it: "
+                            + why.replace(storage + File.separator, ""))
+                    .asRuntimeException();
+        }
+        return found;
+    }
 }

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.node.server.BoundedRequests;
-import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.discovery.DiscoveryService;
-import dev.grapevine.services.plan.EndorsementPlans;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
@@ -17,9 +15,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
+import java.nio.file.Path;
 import org.hyperledger.fabric.protos.discovery.DiscoveryGrpc;
-import org.hyperledger.fabric.protos.discovery.PeerMembershipResult;
 import org.hyperledger.fabric.protos.discovery.Response;
 import org.hyperledger.fabric.protos.discovery.SignedRequest;
 import org.junit.jupiter.api.AfterEach;
@@ -34,23 +31,12 @@ class BoundedRequestsTest {
 
     @BeforeEach
     void connect() throws IOException {
-        MemoryChannels channels = new MemoryChannels(new MemoryChain("lab", TestBlocks.block(0)));
-        DiscoveryService.Peers peers = new DiscoveryService.Peers() {
-            @Override
-            public PeerMembershipResult local() {
-                return PeerMembershipResult.getDefaultInstance();
-            }
+        ScriptedPeer peer = new ScriptedPeer();
 
-            @Override
-            public PeerMembershipResult ofChannel(ChannelId channel) {
-                return local();
-            }
-        };
         loopback = new Loopback(new DiscoveryService(
-                channels,
-                channels,
-                peers,
-                new EndorsementPlans(channel -> Optional.empty(), peers::ofChannel),
+                new ServedChannels(Path.of("nowhere")),
+                peer,
+                peer,
                 AccessControl.LocalRole.ADMIN,
                 false,
                 () -> ByteString.EMPTY));

@@ -1,13 +1,8 @@
 package dev.grapevine.services;
 
-import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.policy.SignedData;
-import dev.grapevine.ledger.chain.ChannelState;
-import dev.grapevine.ledger.chain.SnapshotRequests;
-import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.deliver.DeliverChain;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,15 +11,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.BlockchainInfo;
-import org.hyperledger.fabric.protos.common.Config;
-import org.hyperledger.fabric.protos.discovery.ConfigResult;
-import org.hyperledger.fabric.protos.discovery.Endpoint;
-import org.hyperledger.fabric.protos.discovery.Endpoints;
-import org.hyperledger.fabric.protos.peer.ProcessedTransaction;
 
 /** A chain in memory, for as long as a test takes. */
-public class MemoryChain implements ServedChannel {
+public class MemoryChain implements DeliverChain {
     public final AtomicInteger reads = new AtomicInteger();
     public final BlockingQueue<Runnable> ended = new LinkedBlockingQueue<>();
     public volatile long configSequence = 1;
@@ -36,12 +25,11 @@ public class MemoryChain implements ServedChannel {
     public volatile Optional<Rejection> refusal = Optional.empty();
     public volatile Optional<Instant> expiry = Optional.empty();
 
-    private final ChannelId id;
     private final List<Block> blocks = new CopyOnWriteArrayList<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    public MemoryChain(String name, Block... blocks) {
-        this.id = new ChannelId(name);
+    public MemoryChain(Block... blocks) {
+
         this.blocks.addAll(List.of(blocks));
     }
 
@@ -52,11 +40,6 @@ public class MemoryChain implements ServedChannel {
 
     public void changed() {
         listeners.forEach(Runnable::run);
-    }
-
-    @Override
-    public ChannelId id() {
-        return id;
     }
 
     @Override
@@ -102,79 +85,5 @@ public class MemoryChain implements ServedChannel {
     @Override
     public Optional<Instant> expiry(SignedData seek) {
         return expiry;
-    }
-
-    @Override
-    public BlockchainInfo info() {
-        return BlockchainInfo.newBuilder().setHeight(height()).build();
-    }
-
-    @Override
-    public Optional<Block> blockByHash(ByteString headerHash) {
-        return blocks.stream()
-                .filter(block -> BlockHash.ofHeader(block.getHeader()).equals(headerHash))
-                .findFirst();
-    }
-
-    @Override
-    public Optional<Block> blockByTransaction(String transactionId) {
-        return blocks.stream()
-                .filter(block -> TestBlocks.transactionIds(block).contains(transactionId))
-                .findFirst();
-    }
-
-    @Override
-    public Optional<ProcessedTransaction> transaction(String transactionId) {
-        return blockByTransaction(transactionId)
-                .map(block -> ProcessedTransaction.newBuilder()
-                        .setValidationCode((int) block.getHeader().getNumber())
-                        .build());
-    }
-
-    @Override
-    public long validatedHeight() {
-        return height();
-    }
-
-    @Override
-    public Optional<String> obstacle() {
-        return Optional.empty();
-    }
-
-    @Override
-    public void rebuild(long from) {
-        throw new IllegalStateException("there is nothing to rebuild");
-    }
-
-    @Override
-    public ChannelState state() {
-        throw new IllegalStateException("there is no state here");
-    }
-
-    @Override
-    public Optional<Block> configBlock() {
-        return first == 0 ? Optional.of(blocks.get(0)) : Optional.empty();
-    }
-
-    @Override
-    public Verdict<SnapshotRequests> snapshots() {
-        return Verdict.rejected("no-state", "nobody keeps a state of " + id);
-    }
-
-    @Override
-    public Config config() {
-        return Config.newBuilder().setSequence(configSequence).build();
-    }
-
-    @Override
-    public ConfigResult discoveryConfig() {
-        return ConfigResult.newBuilder()
-                .putOrderers(
-                        "OrdererMSP",
-                        Endpoints.newBuilder()
-                                .addEndpoint(
-                                        Endpoint.newBuilder().setHost("orderer").setPort(7050))
-                                .build())
-                .build();
     }
 }

@@ -1,8 +1,6 @@
 package dev.grapevine.services;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
@@ -45,20 +43,5 @@ public final class TestBlocks {
                         .toByteString())
                 .build()
                 .toByteString();
-    }
-
-    /** Their ids; empty ones of those that do not parse. */
-    public static List<String> transactionIds(Block block) {
-        List<String> ids = new ArrayList<>();
-        for (ByteString entry : block.getData().getDataList()) {
-            try {
-                Payload payload = Payload.parseFrom(Envelope.parseFrom(entry).getPayload());
-                ids.add(ChannelHeader.parseFrom(payload.getHeader().getChannelHeader())
-                        .getTxId());
-            } catch (InvalidProtocolBufferException malformed) {
-                ids.add("");
-            }
-        }
-        return ids;
     }
 }

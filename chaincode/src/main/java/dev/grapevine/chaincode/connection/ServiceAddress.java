@@ -35,7 +35,7 @@ public record ServiceAddress(String address, Duration dialTimeout, Optional<Tls>
      *
      * @param roots who may vouch for the chaincode's certificate, in PEM
      * @param certificate what this peer shows, in PEM; empty for nothing
-     * @param key that belongs to it, in PEM
+     * @param key the private key of that certificate, in PEM
      */
     public record Tls(String roots, String certificate, String key) {
         /** Without the key. */
@@ -49,7 +49,7 @@ public record ServiceAddress(String address, Duration dialTimeout, Optional<Tls>
      * Reads the file of a package.
      *
      * @param values for the templates in it, by name
-     * @throws IOException if it cannot be read, with what to do about it
+     * @throws IOException if the file cannot be read, saying what to do
      */
     public static ServiceAddress of(ChaincodePackage installed, Map<String, String> values) throws IOException {
         ByteString file = Archive.files(installed.code()).get(FILE);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * proposal, calls among chaincodes included, happens on one lane: an end of time must not take away what a request is reading.
  */
 public final class Conversation implements ChaincodeStream.Transaction {
-    /** Runs a chaincode that another one calls. */
+    /** Runs a chaincode that another chaincode calls. */
     @FunctionalInterface
     public interface Calls {
         /** Completes with the last message of the callee; fails with an {@link EndorsementException}. */

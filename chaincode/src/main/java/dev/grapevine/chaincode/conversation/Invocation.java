@@ -1,7 +1,7 @@
 package dev.grapevine.chaincode.conversation;
 
 import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
-import dev.grapevine.chaincode.proposal.ProposedCall;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.simulator.Simulator;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
@@ -10,14 +10,14 @@ import org.hyperledger.fabric.protos.peer.ChaincodeInput;
  * The call of one chaincode in a transaction.
  *
  * @param proposal what all of the transaction is for
- * @param chaincode the name of the one that is called
+ * @param chaincode the name of the called chaincode
  * @param input function and arguments
  * @param channel the configuration of the channel in which it is called
  * @param simulator what it reads and writes
  * @param limits for queries and private data
  */
 public record Invocation(
-        ProposedCall proposal,
+        UnpackedProposal proposal,
         String chaincode,
         ChaincodeInput input,
         ChannelConfig channel,

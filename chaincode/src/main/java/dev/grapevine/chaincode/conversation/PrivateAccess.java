@@ -44,7 +44,7 @@ final class PrivateAccess {
     }
 
     /**
-     * The keys of a collection, if the chaincode may use them so.
+     * The keys of a collection, if the chaincode may use the collection in this way.
      *
      * @throws EndorsementException if not
      */

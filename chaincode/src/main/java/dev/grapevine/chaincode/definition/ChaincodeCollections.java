@@ -13,7 +13,7 @@ import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
 import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 
 /**
- * The collections of a chaincode: those of its definition, then one for each organisation of the channel, which is stored nowhere.
+ * The collections of a chaincode: the collections of its definition, then the implicit collection of each organisation of the channel.
  *
  * @param all in this order
  */
@@ -25,8 +25,8 @@ public record ChaincodeCollections(List<StaticCollectionConfig> all) {
      * The peers that get private data of this peer's own organisation at an endorsement.
      *
      * @param mspId of the organisation
-     * @param required so many must have it, or there is no endorsement
-     * @param maximum so many get it
+     * @param required so many peers must have the data, or there is no endorsement
+     * @param maximum so many peers get the data
      */
     public record OwnCollection(String mspId, int required, int maximum) {}
 

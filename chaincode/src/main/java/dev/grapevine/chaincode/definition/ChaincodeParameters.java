@@ -14,8 +14,8 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeValidationInfo;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
 
 /**
- * The part of a chaincode's definition that the organisations of a channel agree on. Others see an approval as hashes of its fields, so the
- * bytes of each must be Fabric's.
+ * The part of a chaincode's definition that the organisations of a channel agree on. Other organisations see an approval as hashes of its
+ * fields, so the bytes of each field must be Fabric's.
  *
  * @param endorsement version, plugin, and whether the chaincode must be initialised
  * @param validation plugin and policy
@@ -72,9 +72,9 @@ public record ChaincodeParameters(
     }
 
     /**
-     * Reads stored fields; one that is missing counts as empty.
+     * Reads stored fields; a missing field counts as empty.
      *
-     * @throws EndorsementException if they are malformed
+     * @throws EndorsementException if a field is malformed
      */
     public static ChaincodeParameters read(Map<Field, ByteString> stored) {
         try {

@@ -8,13 +8,13 @@ import org.hyperledger.fabric.protos.peer.lifecycle.StateMetadata;
 
 /** Where {@code _lifecycle} keeps definitions and approvals. The name of an approval has its sequence: {@code basic#1}. */
 public final class DefinitionKeys {
-    /** The chaincode that keeps the definitions of all others. */
+    /** The chaincode that keeps the definitions of all other chaincodes. */
     public static final String LIFECYCLE = "_lifecycle";
 
-    /** The same as bytes. */
+    /** {@link #LIFECYCLE} as bytes. */
     public static final ByteString NAMESPACE = ByteString.copyFromUtf8(LIFECYCLE);
 
-    /** The chaincode that kept them before release 2.0. */
+    /** The chaincode that kept the definitions before release 2.0. */
     public static final ByteString LEGACY = ByteString.copyFromUtf8("lscc");
 
     /** What the metadata of all definitions begin with. */
@@ -31,7 +31,7 @@ public final class DefinitionKeys {
                     .map(ChaincodeParameters.Field::text)
                     .toList());
 
-    /** Says the same of a definition. */
+    /** Says that a definition is there, and which fields it has. */
     public static final ByteString DEFINITION = metadata(
             "ChaincodeDefinition",
             Stream.concat(

@@ -13,19 +13,19 @@ import java.util.Optional;
 /**
  * A chaincode that this peer can run: defined in the channel, approved by its organisation, and installed.
  *
- * @param sequence how often it has been defined
+ * @param sequence how often the chaincode has been defined
  * @param version as endorsements name it
- * @param packageId what has to run for it
+ * @param packageId the package that has to run
  * @param initRequired whether a first call has to initialise each version
  */
 public record InvokableChaincode(
         String name, long sequence, String version, PackageId packageId, boolean initRequired) {
     /**
-     * Finds a chaincode for a transaction, whose results show that it has been looked for.
+     * Finds a chaincode for a transaction, and records the look-up in the transaction's results, as Go peers do.
      *
      * @param mspId the organisation of this peer
      * @param installed the packages of this peer
-     * @throws EndorsementException if it cannot be invoked here, with the reason
+     * @throws EndorsementException if the chaincode cannot be invoked here, with the reason
      */
     public static InvokableChaincode find(
             String name, Simulator simulator, String channel, String mspId, Collection<PackageId> installed) {

@@ -7,7 +7,7 @@ import dev.grapevine.proto.Sha256;
 /**
  * The name of a chaincode package: its label, a colon, and the hash of its file in hexadecimal. A running chaincode introduces itself by it.
  *
- * @param text all of it, such as {@code basic_1.0:5f3c…}
+ * @param text the whole id, such as {@code basic_1.0:5f3c…}
  */
 public record PackageId(String text) {
     public static PackageId of(String label, ByteString file) {

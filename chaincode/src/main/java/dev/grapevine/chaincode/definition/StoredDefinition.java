@@ -35,7 +35,7 @@ public record StoredDefinition(String name, long sequence, Map<Field, ByteString
         return sequence == 0 ? Optional.empty() : Optional.of(new StoredDefinition(name, sequence, fields));
     }
 
-    /** Reads the definition of a chaincode without leaving a record of it. */
+    /** Reads the definition of a chaincode without recording the reads. */
     public static Optional<StoredDefinition> of(String name, WorldState state) {
         return read(name, key -> {
             StateEntry entry = state.get(Space.ofPublic(DefinitionKeys.NAMESPACE), key);
@@ -56,7 +56,7 @@ public record StoredDefinition(String name, long sequence, Map<Field, ByteString
         return ChaincodeParameters.read(fields);
     }
 
-    /** Whether an organisation has approved exactly this, by the hashes that everybody has. */
+    /** Whether an organisation has approved exactly this definition, by the hashes that everybody has. */
     public boolean isApprovedBy(String mspId, WorldState state) {
         String approval = DefinitionKeys.approval(name, sequence);
         return holds(state, mspId, DefinitionKeys.metadata(approval), DefinitionKeys.PARAMETERS)
@@ -65,7 +65,7 @@ public record StoredDefinition(String name, long sequence, Map<Field, ByteString
                                 holds(state, mspId, DefinitionKeys.field(approval, field.getKey()), field.getValue()));
     }
 
-    /** Whether an organisation has named this package for it. */
+    /** Whether an organisation has named this package for the definition. */
     public boolean runsFrom(PackageId packageId, String mspId, WorldState state) {
         String approval = DefinitionKeys.approval(name, sequence);
         return holds(state, mspId, DefinitionKeys.packageMetadata(approval), DefinitionKeys.LOCAL_PACKAGE)

@@ -1,15 +1,19 @@
 package dev.grapevine.chaincode.endorse;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.crypto.SigningIdentity;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
+import org.hyperledger.fabric.protos.peer.Endorsement;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 
 /**
  * What a peer says to a proposal.
  *
- * @param response of the chaincode, or of the peer where it did not come to that
+ * @param response of the chaincode, or of the peer if the chaincode did not answer
  * @param payload a serialised protos.ProposalResponsePayload. Where the chaincode itself refuses, gateways learn from it that no other peer need be asked
  * @param endorsed whether the payload is to be signed
  * @param interest whose endorsements are needed
@@ -23,14 +27,33 @@ public record Answer(
         Optional<TxPvtReadWriteSetWithConfigInfo> privateData) {
     private static final int ERROR = 500;
 
-    /** A refusal of the peer, after which gateways ask another one. */
-    static Answer refusal(String why) {
+    /** A refusal of the peer, after which gateways ask another peer. */
+    public static Answer refusal(String why) {
         return new Answer(
                 Response.newBuilder().setStatus(ERROR).setMessage(why).build(),
                 Optional.empty(),
                 false,
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** The answer of a system chaincode that reads and writes no state. */
+    public static Answer ofSystemChaincode(UnpackedProposal proposal, Response response) {
+        return AnswerBuilder.ofSystemChaincode(proposal, response);
+    }
+
+    /** The answer for the client. An endorsement signs payload and identity, as Fabric's own endorsement plugin does. */
+    public ProposalResponse signedBy(SigningIdentity peer) {
+        ProposalResponse.Builder answer = ProposalResponse.newBuilder().setResponse(response);
+        interest.ifPresent(answer::setInterest);
+        payload.ifPresent(answer::setPayload);
+        if (endorsed) {
+            answer.setVersion(1)
+                    .setEndorsement(Endorsement.newBuilder()
+                            .setEndorser(peer.serialized())
+                            .setSignature(peer.sign(answer.getPayload().concat(peer.serialized()))));
+        }
+        return answer.build();
     }
 
     /** Without contents, which may be private. */

@@ -7,7 +7,7 @@ import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
-import dev.grapevine.chaincode.proposal.ProposedCall;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Interest;
 import dev.grapevine.ledger.simulator.Simulator;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version of the chaincode, as endorsements name it
  */
-record AnswerBuilder(ProposedCall call, String version, OwnCollection ownCollection) {
+record AnswerBuilder(UnpackedProposal call, String version, OwnCollection ownCollection) {
     /** The version that all system chaincodes go by. */
     static final String SYSTEM_VERSION = "syscc";
 
@@ -44,12 +44,12 @@ record AnswerBuilder(ProposedCall call, String version, OwnCollection ownCollect
     private static final Set<ByteString> SYSTEM = Set.of(DefinitionKeys.NAMESPACE, DefinitionKeys.LEGACY);
 
     /** The answer of a system chaincode that reads and writes no state. */
-    static Answer ofSystemChaincode(ProposedCall call, Response response) {
+    static Answer ofSystemChaincode(UnpackedProposal call, Response response) {
         AnswerBuilder builder = new AnswerBuilder(call, SYSTEM_VERSION, new OwnCollection("", 0, 0));
         return builder.build(response, ByteString.EMPTY, ByteString.EMPTY, Optional.empty(), Optional.empty());
     }
 
-    /** @throws EndorsementException if it said nothing that can be answered with */
+    /** @throws EndorsementException if the chaincode's last message is an error or no response */
     Answer build(ChaincodeMessage last, @Nullable EndorsingChannel channel, @Nullable Simulator simulator) {
         if (last.getType() == ChaincodeMessage.Type.ERROR) {
             throw new EndorsementException("error in simulation: transaction returned with failure: "
@@ -115,7 +115,7 @@ record AnswerBuilder(ProposedCall call, String version, OwnCollection ownCollect
                 privateData);
     }
 
-    /** With the definitions of the collections that were written, and no others. */
+    /** With the definitions of the collections that were written, and of no other collections. */
     private Optional<TxPvtReadWriteSetWithConfigInfo> privateData(EndorsingChannel channel, Simulator simulator) {
         TxPvtReadWriteSet written = simulator.privateResults();
         if (written.getNsPvtRwsetCount() == 0) {

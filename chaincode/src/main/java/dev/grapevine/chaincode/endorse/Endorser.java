@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.ProposalException;
-import dev.grapevine.chaincode.proposal.ProposedCall;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.Hex;
@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.Response;
-import org.hyperledger.fabric.protos.peer.SignedProposal;
 import org.jspecify.annotations.Nullable;
 
 /** Answers proposals as Fabric's endorsers do, to the byte where it is signed. Safe from any thread. */
@@ -30,13 +29,12 @@ public final class Endorser {
      *
      * @return fails with a {@link ProposalException} if the call itself is to fail
      */
-    public CompletableFuture<Answer> process(SignedProposal signed) {
+    public CompletableFuture<Answer> process(UnpackedProposal call) {
         Executor lane = ports.lanes().get();
-        return CompletableFuture.completedFuture(signed).thenComposeAsync(proposal -> begin(proposal, lane), lane);
+        return CompletableFuture.completedFuture(call).thenComposeAsync(proposal -> begin(proposal, lane), lane);
     }
 
-    private CompletableFuture<Answer> begin(SignedProposal signed, Executor lane) {
-        ProposedCall call = ProposedCall.unpack(signed);
+    private CompletableFuture<Answer> begin(UnpackedProposal call, Executor lane) {
         Optional<? extends EndorsingChannel> channel =
                 call.channel().isEmpty() ? Optional.empty() : ports.channels().apply(call.channel());
         if (channel.isEmpty() && !call.channel().isEmpty()) {
@@ -59,20 +57,21 @@ public final class Endorser {
         return CompletableFuture.completedFuture(Answer.refusal(why));
     }
 
-    private void requireMember(ProposedCall call) {
+    private void requireMember(UnpackedProposal call) {
         ports.access().checkMember(call.channel(), call.creator()).ifPresent(why -> {
-            throw ProposedCall.invalid("access denied: channel [" + call.channel() + "] creator org " + why.detail());
+            throw UnpackedProposal.invalid(
+                    "access denied: channel [" + call.channel() + "] creator org " + why.detail());
         });
     }
 
-    private static void requireNew(ProposedCall call, EndorsingChannel channel) {
+    private static void requireNew(UnpackedProposal call, EndorsingChannel channel) {
         if (channel.hasTransaction(ByteString.copyFromUtf8(call.transactionId()))) {
             throw new ProposalException("duplicate transaction found [" + call.transactionId() + "]. Creator ["
                     + Hex.of(call.signature().getCreator()) + "]");
         }
     }
 
-    private void requireRight(ProposedCall call) {
+    private void requireRight(UnpackedProposal call) {
         if (!call.channel().isEmpty()) {
             Optional<Rejection> refusal = ports.access().checkChannel(call.channel(), "peer/Propose", call.creator());
             refusal.ifPresent(why -> {
@@ -81,7 +80,8 @@ public final class Endorser {
         }
     }
 
-    private CompletableFuture<Answer> simulate(ProposedCall call, @Nullable EndorsingChannel channel, Executor lane) {
+    private CompletableFuture<Answer> simulate(
+            UnpackedProposal call, @Nullable EndorsingChannel channel, Executor lane) {
         @Nullable Simulator simulator = channel == null ? null : new Simulator(channel.moment(), call.transactionId());
         Execution execution = new Execution(call, ports, lane);
         CompletableFuture<Answer> answer;
@@ -105,7 +105,7 @@ public final class Endorser {
     }
 
     private Answer answer(
-            ProposedCall call,
+            UnpackedProposal call,
             @Nullable EndorsingChannel channel,
             @Nullable Simulator simulator,
             String version,

@@ -8,7 +8,7 @@ import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
-import dev.grapevine.chaincode.proposal.ProposedCall;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -36,7 +36,7 @@ public record EndorserPorts(
         InstalledPackages packages,
         Function<PackageId, CompletableFuture<ChaincodeStream>> streams,
         LifecycleChaincode lifecycle,
-        Function<ProposedCall, Optional<Response>> others,
+        Function<UnpackedProposal, Optional<Response>> others,
         Invocation.Limits limits,
         Deadlines deadlines,
         Supplier<Executor> lanes) {}

@@ -6,7 +6,7 @@ import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
-import dev.grapevine.chaincode.proposal.ProposedCall;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
@@ -21,7 +21,7 @@ import org.hyperledger.fabric.protos.peer.ChaincodeSpec;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the chaincodes of one proposal: the one that is proposed, and those that are called by it. On the proposal's lane only. */
+/** Runs the chaincodes of one proposal: the proposed chaincode, and the chaincodes that it calls. On the proposal's lane only. */
 final class Execution {
     /** Set by the first call that initialises a version of a chaincode. */
     private static final ByteString INITIALISED = ByteString.copyFromUtf8("\0\uDBFF\uDFFFinitialized");
@@ -30,11 +30,11 @@ final class Execution {
     private static final Map<String, String> NOT_FOR_CHAINCODES =
             Map.of("cscc", "", "qscc", " because of potential for deadlocks");
 
-    private final ProposedCall proposal;
+    private final UnpackedProposal proposal;
     private final EndorserPorts ports;
     private final Executor lane;
 
-    Execution(ProposedCall proposal, EndorserPorts ports, Executor lane) {
+    Execution(UnpackedProposal proposal, EndorserPorts ports, Executor lane) {
         this.proposal = proposal;
         this.ports = ports;
         this.lane = lane;
@@ -43,7 +43,7 @@ final class Execution {
     /**
      * The version of the proposed chaincode, as endorsements name it.
      *
-     * @throws EndorsementException if it cannot be invoked here
+     * @throws EndorsementException if the chaincode cannot be invoked here
      */
     String version(@Nullable EndorsingChannel channel, @Nullable Simulator simulator) {
         if (proposal.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
@@ -130,7 +130,7 @@ final class Execution {
         }
     }
 
-    /** Runs a chaincode for another one. What it does in another channel leaves no trace. */
+    /** Runs a chaincode that another chaincode calls. Reads and writes in another channel leave no trace. */
     private CompletableFuture<ChaincodeMessage> call(ChaincodeSpec callee, Invocation caller, EndorsingChannel here) {
         CalledName called = CalledName.of(callee.getChaincodeId().getName());
         String why = NOT_FOR_CHAINCODES.get(called.chaincode());

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
-/** Reads the regular files of a small tar archive, compressed with gzip. It comes over the network, so all of it is bounded. */
+/** Reads the regular files of a small tar archive, compressed with gzip. The archive comes over the network, so files and bytes are bounded. */
 public final class Archive {
     private static final int BLOCK = 512;
     private static final int MAX_FILES = 1_000;

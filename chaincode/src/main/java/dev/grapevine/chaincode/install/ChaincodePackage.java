@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 /**
  * A chaincode package, as an administrator installs it.
  *
- * @param label given by whoever made it
+ * @param label chosen by the maker of the package
  * @param type of the chaincode inside, in lower case
  * @param code the file {@code code.tar.gz}
- * @param file all of it; its hash is in the id
+ * @param file the whole package; its hash is in the id
  */
 public record ChaincodePackage(String label, String type, ByteString code, ByteString file) {
     /** The type of chaincodes that run by themselves and are called over the network. */
@@ -31,7 +31,7 @@ public record ChaincodePackage(String label, String type, ByteString code, ByteS
     /**
      * Reads a package.
      *
-     * @throws EndorsementException if it is none, with Fabric's text
+     * @throws EndorsementException if the file is no package, with Fabric's text
      */
     public static ChaincodePackage read(ByteString file) {
         try {

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Where installed packages are kept. Safe from any thread. */
 public interface InstalledPackages {
-    /** All of them, in the order of their ids. */
+    /** The ids of all packages, in order. */
     List<PackageId> ids();
 
     /** The file of a package; empty if it is not installed. */

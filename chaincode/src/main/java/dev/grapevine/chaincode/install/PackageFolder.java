@@ -24,10 +24,15 @@ public final class PackageFolder implements InstalledPackages {
 
     private final Path folder;
     private final NavigableMap<String, Path> files = new ConcurrentSkipListMap<>();
-    private volatile Runnable whenAdded = () -> {};
+    private final Runnable whenAdded;
 
-    /** Opens the folder, which need not be there yet. */
-    public PackageFolder(Path folder) throws IOException {
+    /**
+     * Opens the folder, which need not be there yet.
+     *
+     * @param whenAdded is run after each installation
+     */
+    public PackageFolder(Path folder, Runnable whenAdded) throws IOException {
+        this.whenAdded = whenAdded;
         this.folder = folder;
         Files.createDirectories(folder);
         try (Stream<Path> all = Files.list(folder)) {
@@ -83,10 +88,5 @@ public final class PackageFolder implements InstalledPackages {
         }
         files.put(id, file);
         whenAdded.run();
-    }
-
-    /** Sets who is told after each installation. */
-    public void whenAdded(Runnable listener) {
-        whenAdded = listener;
     }
 }

@@ -22,7 +22,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefini
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionsResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
 
-/** Records what this peer's organisation approves, as private data of its own, and tells of it. */
+/** Records what this peer's organisation approves, as the organisation's private data, and answers queries for approvals. */
 record ApprovalFunctions(LifecycleCall call) {
     ApproveChaincodeDefinitionForMyOrgResult approve(ApproveChaincodeDefinitionForMyOrgArgs arguments) {
         DefinitionInput.check(arguments, call);
@@ -70,7 +70,7 @@ record ApprovalFunctions(LifecycleCall call) {
                 DefinitionKeys.LOCAL_PACKAGE,
                 DefinitionKeys.metadata(approval),
                 DefinitionKeys.PARAMETERS);
-        // All of them are looked up, since each leaves a record in the results.
+        // Both keys are looked up, since each look-up leaves a record in the results.
         long known = metadata.keySet().stream()
                 .filter(key -> !call.hash(call.peer().mspId(), key).isEmpty())
                 .count();

@@ -24,7 +24,8 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionsRes
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
 
 /**
- * Puts definitions in force that organisations have approved, and tells of them. The arguments of a commit are read as those of an approval,
+ * Puts definitions in force that organisations have approved, and answers queries for definitions. The arguments of a commit are read as those
+ * of an approval,
  * which have the same fields under the same numbers.
  */
 record CommitFunctions(LifecycleCall call) {
@@ -97,7 +98,7 @@ record CommitFunctions(LifecycleCall call) {
         for (String mspId : call.organisations()) {
             boolean approved =
                     call.hash(mspId, DefinitionKeys.metadata(approval)).equals(Sha256.of(DefinitionKeys.PARAMETERS));
-            // All of them are looked up, since each leaves a record in the results.
+            // All fields are looked up, since each look-up leaves a record in the results.
             List<String> fields = Stream.of(Field.values())
                     .filter(field -> !call.hash(mspId, DefinitionKeys.field(approval, field))
                             .equals(Sha256.of(definition.fields().getOrDefault(field, ByteString.EMPTY))))

@@ -6,7 +6,7 @@ import com.google.protobuf.Message;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.proposal.Access;
-import dev.grapevine.chaincode.proposal.ProposedCall;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
@@ -28,7 +28,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodeArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodesArgs;
 import org.jspecify.annotations.Nullable;
 
-/** The functions of {@code _lifecycle}, and who may call them. Each takes one message and gives one. */
+/** The functions of {@code _lifecycle}, and who may call them. Each function takes one message and returns one message. */
 public final class LifecycleChaincode {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
@@ -131,7 +131,7 @@ public final class LifecycleChaincode {
      * @param channel the channel in which it is called, and what it reads and writes there; null for the peer as a whole
      */
     public Response call(
-            ProposedCall proposal,
+            UnpackedProposal proposal,
             List<ByteString> arguments,
             @Nullable ChannelConfig channel,
             @Nullable Simulator simulator) {
@@ -164,7 +164,7 @@ public final class LifecycleChaincode {
         }
     }
 
-    private Optional<String> refusal(String name, ProposedCall proposal) {
+    private Optional<String> refusal(String name, UnpackedProposal proposal) {
         Function<?> function = FUNCTIONS.get(name);
         if (function == null || (name.equals(APPROVED_DEFINITIONS) && peer.protocol() == Protocol.V2_5)) {
             return Optional.of("Unmapped policy for _lifecycle/" + name);

@@ -17,7 +17,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodeArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodeResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodesResult;
 
-/** Installs packages and tells of them. */
+/** Installs packages and answers queries for installed packages. */
 record PackageFunctions(InstalledPackages packages, ChannelDefinitions definitions) {
     InstallChaincodeResult install(InstallChaincodeArgs arguments) {
         ChaincodePackage installed = ChaincodePackage.read(arguments.getChaincodeInstallPackage());

@@ -7,19 +7,19 @@ import java.util.Optional;
 /** Who may do what, by the configurations of the channels and the peer's own organisation. Safe from any thread. */
 public interface Access {
     /**
-     * Why somebody is no member of a channel, or has not signed, if so.
+     * Why a caller is no member of a channel, or has not signed; empty if all is well.
      *
      * @param channel empty for the peer's own organisation
      */
     Optional<Rejection> checkMember(String channel, SignedData caller);
 
-    /** Why somebody is no administrator of the peer's own organisation, if so. */
+    /** Why a caller is no administrator of the peer's own organisation; empty for an administrator. */
     Optional<Rejection> checkLocalAdmin(SignedData caller);
 
     /**
-     * Why somebody may not use a resource of a channel, if so.
+     * Why a caller may not use a resource of a channel; empty if the caller may.
      *
-     * @param resource Fabric's name of it, such as {@code peer/Propose}
+     * @param resource Fabric's name of the resource, such as {@code peer/Propose}
      */
     Optional<Rejection> checkChannel(String channel, String resource, SignedData caller);
 }

@@ -30,10 +30,10 @@ final class MeasuredPeer implements AutoCloseable {
     private final int operations;
 
     /**
-     * Starts it.
+     * Starts the peer.
      *
-     * @param command what it is started with
-     * @param ports three free ones
+     * @param command the program and its arguments
+     * @param ports three free ports
      * @param data a new folder for its ledger
      */
     MeasuredPeer(ValidChain chain, List<String> command, List<Integer> ports, Path data) {
@@ -73,7 +73,7 @@ final class MeasuredPeer implements AutoCloseable {
                 .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
     }
 
-    /** Has it join the channel as soon as it answers. */
+    /** Has the peer join the channel as soon as it answers. */
     void join() {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (true) {
@@ -94,7 +94,7 @@ final class MeasuredPeer implements AutoCloseable {
                 "localhost:" + port, chain.user("Admin"), new TlsFiles(own.resolve("tls/ca.crt"), null, null));
     }
 
-    /** Whether it has found all transactions of a block valid. */
+    /** Whether the peer has found all transactions of a block valid. */
     boolean hasValidated(long block) {
         try (Connection connection = connect()) {
             ByteString codes = new PeerClient(connection)
@@ -105,7 +105,7 @@ final class MeasuredPeer implements AutoCloseable {
         }
     }
 
-    /** How many blocks it has committed; 0 if it does not answer. */
+    /** How many blocks the peer has committed; 0 if it does not answer. */
     long height() {
         if (!process.isAlive()) {
             throw new CommandFailure("the peer has ended; it said:\n" + process.lastWords());

@@ -26,8 +26,8 @@ import org.hyperledger.fabric.protos.common.Block;
 
 /**
  * A channel of two organisations whose blocks hold nothing but valid transactions, with all keys, in a folder: block 0 is the genesis
- * block, block 1 defines the chaincode, and each that follows has {@value #BLOCK_TRANSACTIONS} transactions. Each of those reads a key
- * that does not exist, and writes some of its own with random values of {@value #VALUE_BYTES} bytes.
+ * block, block 1 defines the chaincode, and each that follows has {@value #BLOCK_TRANSACTIONS} transactions. Each of these transactions reads a key
+ * that does not exist, and writes some keys of its own with random values of {@value #VALUE_BYTES} bytes.
  */
 record ValidChain(Path folder, NetworkMaterial material) {
     static final ChannelId CHANNEL = new ChannelId("measured");
@@ -39,13 +39,13 @@ record ValidChain(Path folder, NetworkMaterial material) {
         this(folder, new NetworkMaterial(folder));
     }
 
-    /** Whether there is one already. */
+    /** Whether the chain has been made already. */
     boolean exists() {
         return Files.exists(genesis());
     }
 
     /**
-     * Makes it.
+     * Makes the chain.
      *
      * @param port where its ordering node will listen
      * @param transactions how many there will be at least

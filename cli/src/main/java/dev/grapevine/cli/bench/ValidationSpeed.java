@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How many transactions a peer has committed in what time, by its own word. */
+/** How many transactions a peer has committed in what time, by the peer's own report. */
 final class ValidationSpeed {
     /** So many transactions from the first on are reported apart: a virtual machine is slow at first. */
     private static final List<Integer> BEGINNINGS = List.of(20_000, 50_000);

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Makes channels, and tells a running node which ones to be in. */
+/** Makes channels, and tells a running node which channels to be in. */
 @Command(
         name = "channel",
         description = "Make a channel's first block; have a running node join, show and leave channels.",

@@ -122,7 +122,7 @@ final class GenesisCommand implements Runnable {
                 description = "How long a block waits for more transactions, such as 500ms or 2s (${DEFAULT-VALUE}).")
         private String timeout = "";
 
-        /** @throws IllegalArgumentException if Fabric would refuse them */
+        /** @throws IllegalArgumentException if Fabric would refuse these limits */
         BatchLimits batch() {
             Duration longest = GoDuration.parse(timeout)
                     .orElseThrow(() -> new IllegalArgumentException(

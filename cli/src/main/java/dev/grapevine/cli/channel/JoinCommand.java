@@ -32,7 +32,7 @@ final class JoinCommand implements Runnable {
     @ArgGroup(multiplicity = "1")
     private Beginning beginning = new Beginning();
 
-    /** One of the two. */
+    /** A channel is joined either by a block or by a snapshot. */
     private static final class Beginning {
         @Option(
                 names = {"-b", "--block"},
@@ -68,7 +68,7 @@ final class JoinCommand implements Runnable {
         }
     }
 
-    /** The peer does not say in the end whether it has succeeded; a further channel does. */
+    /** The peer's status does not tell whether joining has succeeded; a new entry in its list of channels does. */
     private void joinWith(String folder, PeerClient peer) {
         List<String> before = peer.channels();
         peer.joinWithSnapshot(folder);

@@ -77,7 +77,7 @@ public final class PeersCommand implements Runnable {
                 .toList();
     }
 
-    /** PKI-IDs are cut to what tells them apart; JSON has them whole. No column for leaders if none can be known. */
+    /** PKI-IDs are cut to what tells them apart; JSON has them whole. No column for leaders if the node cannot know any leader. */
     private static String table(List<SeenPeer> peers) {
         boolean leaders = peers.stream().anyMatch(peer -> peer.leader().isPresent());
         StringJoiner rows = new StringJoiner(System.lineSeparator());

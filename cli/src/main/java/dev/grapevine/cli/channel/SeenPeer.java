@@ -28,8 +28,8 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
  * A peer as a node sees it.
  *
  * @param pkiId its PKI-ID in hexadecimal
- * @param name the one in its certificate
- * @param endpoint where others reach it; empty if it tells only its own organisation, and we are not told
+ * @param name the common name in the peer's certificate
+ * @param endpoint where others reach the peer; empty if the address is known only inside the peer's organisation
  * @param height blocks in its chain, an unsigned number; empty where no channel was asked for
  * @param leader whether it leads its organisation in the channel; empty where the node that was asked cannot know
  */
@@ -80,7 +80,7 @@ record SeenPeer(
         return SignedGossipMessage.of(envelope).message();
     }
 
-    /** The same peer, with what the asked node knows of its organisation's leader; unchanged if it is of another one. */
+    /** The same peer, with what the asked node knows of its organisation's leader; unchanged if the peer is of another organisation. */
     SeenPeer with(ChannelStatusResponse status) {
         return organisation.equals(status.getMspId())
                 ? new SeenPeer(
@@ -93,7 +93,7 @@ record SeenPeer(
                 : this;
     }
 
-    /** The same peer at the address that the asked node has for it; unchanged if that does not know, or knows two of this name. */
+    /** The same peer at the address that the asked node has for it; unchanged if the node knows no address, or knows two of this name. */
     SeenPeer at(List<MemberWord> members) {
         List<MemberWord> same = members.stream()
                 .filter(member -> member.getMember().equals(name))

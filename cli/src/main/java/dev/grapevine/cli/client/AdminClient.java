@@ -51,7 +51,7 @@ public record AdminClient(Connection connection) {
      * How far the node is in a channel and who leads its organisation there; empty if it is a plain Fabric peer, or does not
      * tell us.
      *
-     * @param onRefusal told what the node said if we may not know
+     * @param onRefusal gets the node's words if the node refuses to tell
      */
     public Optional<ChannelStatusResponse> status(String channel, Consumer<String> onRefusal) {
         AdminRequest.Builder question = AdminRequest.newBuilder()
@@ -90,7 +90,7 @@ public record AdminClient(Connection connection) {
     /**
      * Reads or changes a map that the node shares with others; returns what the wanted keys have then.
      *
-     * @param organisation whether it is that of the caller's organisation, not everybody's
+     * @param organisation whether the map belongs to the caller's organisation, rather than to everybody
      */
     public Map<String, ByteString> useSharedMap(boolean organisation, SharedMapUse.Builder wanted) {
         Scope scope = organisation ? Scope.organisation(connection.identity().mspId()) : Scope.EVERYBODY;

@@ -86,9 +86,9 @@ public final class CallerOptions {
     }
 
     /**
-     * The same, having checked all that a node will check; a call that has failed may be due to that.
+     * The caller's identity, checked as a node checks it, to explain a call that has failed.
      *
-     * @throws CommandFailure if it is amiss, saying why
+     * @throws CommandFailure if the identity is not valid, saying why
      */
     SigningIdentity checked() {
         return load(label(), directory(), SignatureProvider.bouncyCastle());
@@ -128,7 +128,7 @@ public final class CallerOptions {
     /**
      * An identity from an MSP directory.
      *
-     * @throws CommandFailure if it cannot be used
+     * @throws CommandFailure if the identity cannot be used
      */
     public static X509SigningIdentity load(String mspId, Path mspDirectory, SignatureProvider provider) {
         return Input.accepted(

@@ -37,7 +37,7 @@ public final class Connection implements AutoCloseable {
 
     private final String address;
     private final ManagedChannel channel;
-    /** Of its own, to end with it: the virtual machine waits a third of a second at its end for threads that gRPC keeps. */
+    /** The connection has its own threads and ends them: the virtual machine waits a third of a second at its end for threads that gRPC keeps. */
     private final NettyThreads network;
 
     private final SigningIdentity identity;
@@ -83,7 +83,7 @@ public final class Connection implements AutoCloseable {
         return identity;
     }
 
-    /** The organisation of whoever calls. */
+    /** The caller's organisation. */
     public String mspId() {
         return identity.mspId().name();
     }
@@ -129,7 +129,7 @@ public final class Connection implements AutoCloseable {
     /**
      * Makes a call.
      *
-     * @throws CommandFailure if it fails, with what the other side said
+     * @throws CommandFailure if the call fails, with what the other side said
      */
     <T> T call(Supplier<T> call) {
         try {

@@ -16,7 +16,7 @@ import org.hyperledger.fabric.protos.discovery.SignedRequest;
 /** Service discovery queries, as the {@code discover} command makes them. */
 public record DiscoveryClient(Connection connection) {
     private static final long TIMEOUT_SECONDS = 30;
-    /** All that a node says, so that strangers do not learn in which channels it is. */
+    /** The only reason that a node gives, so that strangers do not learn in which channels it is. */
     private static final String DENIED = "access denied";
 
     /** Everybody the node sees. */
@@ -26,7 +26,7 @@ public record DiscoveryClient(Connection connection) {
                 .build());
     }
 
-    /** Those in a channel, for whoever may write to it. */
+    /** The peers in a channel; the caller must be a writer of the channel. */
     public PeerMembershipResult peers(String channel) {
         return members(Query.newBuilder()
                 .setChannel(channel)

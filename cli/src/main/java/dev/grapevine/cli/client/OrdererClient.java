@@ -20,8 +20,8 @@ import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
 
 /**
- * Submits envelopes to an ordering service over one Broadcast stream, as fast as it takes them: it may answer only when a block is full, and
- * the channel says how many that takes. For one thread; the count may be read from any.
+ * Submits envelopes to an ordering service over one Broadcast stream, without waiting for answers: the service may answer only when a block is
+ * full. For one thread; the count may be read from any.
  */
 public final class OrdererClient implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -82,9 +82,10 @@ public final class OrdererClient implements AutoCloseable {
     }
 
     /**
-     * Sends a transaction that writes these bytes, waiting for room first. It is ordered and stored, but not valid: nobody has endorsed it.
+     * Sends a transaction that writes these bytes, waiting for room first. Such a transaction is ordered and stored but not valid, since no peer
+     * has endorsed it.
      *
-     * @throws CommandFailure if the ordering service refused one, or went away
+     * @throws CommandFailure if the ordering service refused an envelope, or went away
      */
     public void submit(String channel, ByteString data) {
         DefinedChaincode undefined =
@@ -95,7 +96,7 @@ public final class OrdererClient implements AutoCloseable {
     /**
      * Sends one envelope that somebody has signed, waiting for room first.
      *
-     * @throws CommandFailure if the ordering service refused one, or went away
+     * @throws CommandFailure if the ordering service refused an envelope, or went away
      */
     public void submit(Envelope envelope) {
         await(stream::isReady);
@@ -106,7 +107,7 @@ public final class OrdererClient implements AutoCloseable {
     /**
      * Waits until everything sent is acknowledged.
      *
-     * @throws CommandFailure if the ordering service refused one, or went away
+     * @throws CommandFailure if the ordering service refused an envelope, or went away
      */
     public void finish() {
         await(() -> acknowledged.get() == sent);

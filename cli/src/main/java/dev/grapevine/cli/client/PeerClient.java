@@ -35,7 +35,7 @@ public record PeerClient(Connection connection) {
     }
 
     /**
-     * Joins a channel with a snapshot. The peer may still be at it afterwards, or fail later.
+     * Joins a channel with a snapshot. The peer may still be joining afterwards, or fail later.
      *
      * @param folder where the peer finds it
      */
@@ -81,7 +81,7 @@ public record PeerClient(Connection connection) {
     /**
      * One block of a chain.
      *
-     * @param which its number, or {@code oldest}, {@code newest} or {@code config}
+     * @param which the block's number, or {@code oldest}, {@code newest} or {@code config}
      */
     public Block block(String channel, String which) {
         return switch (which) {
@@ -104,7 +104,7 @@ public record PeerClient(Connection connection) {
     /**
      * Asks a system chaincode.
      *
-     * @param channel in which it is asked; whoever may read that may ask. Empty for questions to the node as a whole, which are for members of
+     * @param channel the channel in the proposal's header; its readers may ask. Empty for questions to the node as a whole, which are for members of
      *     its organisation
      */
     ByteString query(String channel, String chaincode, String function, ByteString... arguments) {

@@ -15,7 +15,7 @@ public record SnapshotClient(Connection connection) {
     /**
      * Asks for a snapshot.
      *
-     * @param block after which one; 0 for the last that is committed
+     * @param block the last block of the snapshot; 0 for the last committed block
      */
     public void request(String channel, long block) {
         connection.call(() -> stub().generate(signed(request(block, channel))));

@@ -48,7 +48,7 @@ public final class AskCommand implements Callable<Integer> {
                 .setTopic(topic)
                 .setValue(ByteString.copyFromUtf8(value))
                 .setTimeout(Duration.ofSeconds(seconds).toMillis());
-        MemberWords.print(node, MemberUse.newBuilder().setAsk(question), "there is nobody else");
+        MemberAnswers.print(node, MemberUse.newBuilder().setAsk(question), "there is nobody else");
         return 0;
     }
 }

@@ -75,6 +75,6 @@ public final class ClusterCommand {
             description = "Show the members that a node takes for alive, itself first; only for administrators.",
             mixinStandardHelpOptions = true)
     void members(@Mixin ConnectionOptions node) {
-        MemberWords.print(node, MemberUse.newBuilder().setList(true), "no member");
+        MemberAnswers.print(node, MemberUse.newBuilder().setList(true), "no member");
     }
 }

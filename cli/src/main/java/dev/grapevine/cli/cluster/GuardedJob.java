@@ -11,9 +11,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** A command that may only run while a lease is held. It has ended when nothing runs any more that it has started. */
+/** A command that may only run while a lease is held. The job has ended when all processes that it has started have ended. */
 final class GuardedJob {
-    /** For whoever is asked to end. */
+    /** How long a process that is asked to end may take. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration LOOK = Duration.ofMillis(200);
@@ -68,7 +68,7 @@ final class GuardedJob {
                 .join();
     }
 
-    /** Asks everything to end, and kills what does not. Returns when all has ended. */
+    /** Asks all processes of the job to end, and kills the processes that go on. Returns when all has ended. */
     void terminate() {
         family.living().forEach(ProcessHandle::destroy);
         if (!endsWithin(PATIENCE)) {

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A process and all that have come of it. Most of them are known by their parents. Those whose parent has ended, as that of a program in the background, carry
- * a mark in their environment, which only Linux shows. Process groups would not do: Java cannot make one, and whoever wants to leaves it.
+ * A process and all its descendants. Most descendants are known by their parents. Orphans, such as programs in the background, carry
+ * a mark in their environment, which only Linux shows. Process groups would not do: Java cannot make a group, and any process can leave its group.
  */
 final class ProcessFamily {
     private static final String VARIABLE = "GRAPEVINE_LEASE_JOB";
@@ -19,7 +19,7 @@ final class ProcessFamily {
     private final String mark = UUID.randomUUID().toString();
     private final Set<ProcessHandle> known = new HashSet<>();
 
-    /** Starts the first one, which may be part of another family itself. */
+    /** Starts the first process, which may be part of another family itself. */
     Process start(ProcessBuilder first) throws IOException {
         first.environment().merge(VARIABLE, mark, (outer, own) -> outer + " " + own);
         Process process = first.start();
@@ -29,7 +29,7 @@ final class ProcessFamily {
         return process;
     }
 
-    /** Those that run now. */
+    /** The processes of the family that run now. */
     synchronized Set<ProcessHandle> living() {
         Set<ProcessHandle> found = new HashSet<>(known);
         known.forEach(each -> each.descendants().forEach(found::add));
@@ -42,13 +42,13 @@ final class ProcessFamily {
         return found;
     }
 
-    /** Whether it has ended, and nobody has asked how: in a container there may be nobody who does. */
+    /** Whether a process is a zombie: a container may have no init process that reaps it. */
     private static boolean isDefunct(ProcessHandle process) {
         String state = read(process, "stat");
         return state.startsWith("Z", state.lastIndexOf(')') + 2);
     }
 
-    /** What the system says of a process; empty if it does not, as of those of other users. */
+    /** What the system says of a process; empty if the system does not tell, as for processes of other users. */
     private static String read(ProcessHandle process, String what) {
         try {
             return Files.readString(

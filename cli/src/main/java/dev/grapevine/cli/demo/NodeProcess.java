@@ -59,7 +59,7 @@ public class NodeProcess {
     /**
      * The process of the last start.
      *
-     * @throws IllegalStateException if it was never started
+     * @throws IllegalStateException if the node was never started
      */
     public final ProcessHandle handle() {
         if (process == null) {
@@ -68,14 +68,14 @@ public class NodeProcess {
         return process.toHandle();
     }
 
-    /** SIGKILL: nothing of it runs after this returns. */
+    /** SIGKILL: the process has ended when this method returns. */
     public final void kill() {
         if (process != null) {
             await(process.destroyForcibly());
         }
     }
 
-    /** SIGTERM, and SIGKILL if it does not listen. */
+    /** SIGTERM, and SIGKILL if the process does not end in time. */
     public final void stop() {
         if (process != null) {
             process.destroy();

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The folder of a command's files: the one that was given, or a temporary one that is removed with all that is in it. */
+/** The folder of a command's files: a given folder, or a temporary folder that is removed with its contents. */
 public record WorkFolder(Path path, boolean temporary) implements AutoCloseable {
     public static WorkFolder of(@Nullable Path given) {
         try {

@@ -55,7 +55,7 @@ final class IdentityView {
         return new PemText("the text", pem).certificates().get(0);
     }
 
-    /** The subject of a creator's certificate, or what stands in for it when there is none to read. */
+    /** The subject of a creator's certificate, or a placeholder if the certificate cannot be read. */
     static ObjectNode signer(ByteString creator) {
         ObjectNode view = Json.object();
         try {

@@ -26,7 +26,7 @@ public final class BlockFiles implements Iterator<Block>, AutoCloseable {
     private final @Nullable ZipFile zip;
     private long next;
 
-    /** @throws CommandFailure if there is none, or one is missing before others */
+    /** @throws CommandFailure if there is no block, or the numbers have a gap */
     public BlockFiles(Path source) {
         this.source = source;
         try {
@@ -54,6 +54,7 @@ public final class BlockFiles implements Iterator<Block>, AutoCloseable {
         }
     }
 
+    @SuppressWarnings("StreamResourceLeak") // the caller closes the stream
     private Stream<String> names() throws IOException {
         return zip == null
                 ? Files.list(source).map(file -> String.valueOf(file.getFileName()))

@@ -62,7 +62,7 @@ final class CompareCommand implements Callable<Integer> {
             print(height - first, Json.object(), "equal in all " + (height - first) + " blocks that both have");
             return 0;
         }
-        // A commit hash stands for all blocks before it: whatever is equal somewhere was equal until there.
+        // A commit hash stands for all blocks before it: ledgers that agree at one block agree at all earlier blocks.
         long equal = Math.max(0, first - 1);
         Pair different = last;
         while (different.number - equal > 1) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The commands that work on ledgers. Values are shown as text if they are any, else in hexadecimal. */
+/** The commands that work on ledgers. Values are shown as text if they are printable, else in hexadecimal. */
 @Command(
         name = "ledger",
         description = "Read, compare and validate ledgers.",

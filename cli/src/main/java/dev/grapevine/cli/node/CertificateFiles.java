@@ -18,9 +18,9 @@ final class CertificateFiles {
     private CertificateFiles() {}
 
     /**
-     * A hash over all of them, by which to see whether one has changed.
+     * A hash over all the files, which shows whether any file has changed.
      *
-     * @throws UncheckedIOException if one cannot be read, such as while it is being replaced
+     * @throws UncheckedIOException if a file cannot be read, such as while it is being replaced
      */
     static ByteString hash(NodeConfiguration node) {
         ByteString all = ByteString.EMPTY;
@@ -39,7 +39,7 @@ final class CertificateFiles {
         return Stream.concat(ofMsp, ofTls).toList();
     }
 
-    /** What is in a folder, also where that is a link, as in containers: to follow all links of a tree may lead round in circles. */
+    /** The files in a folder, also where the folder is a link, as in containers: to follow all links of a tree may lead round in circles. */
     private static Stream<Path> entries(Path folder) {
         if (!Files.isReadable(folder)) {
             return Stream.of();

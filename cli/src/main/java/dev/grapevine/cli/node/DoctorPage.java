@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The findings of {@code grapevine doctor}, for programs. An examination takes seconds, which no request may keep the endpoint busy for:
- * each begins one, unless one is under way, and gets the result of the last.
+ * a request begins an examination unless one is under way, and gets the last result.
  */
 final class DoctorPage implements Page {
     private final NodeConfiguration configuration;

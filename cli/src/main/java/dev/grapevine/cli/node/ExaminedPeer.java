@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The configuration of the peer that the doctor examines. Commands take who calls from variables by which a peer is told who it is, so a
- * shell that is set up for them would have the caller be examined.
+ * The configuration of the peer that the doctor examines. The same variables name a command's caller and a peer's identity, so a shell that is
+ * set up for commands would have the caller examined.
  *
- * @param ofCaller the variables that are those of a caller, and were left out; none in the peer's own environment
+ * @param ofCaller the variables that describe a caller and were left out; empty in the peer's own environment
  */
 record ExaminedPeer(PeerConfiguration configuration, List<String> ofCaller) {
     private static final String MSP_FOLDER = "CORE_PEER_MSPCONFIGPATH";

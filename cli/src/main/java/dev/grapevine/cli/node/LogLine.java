@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event as it stands in the log. What others say stands in one line, whoever wrote the message, and so does each message of an exception,
- * above the places it came by.
+ * An event as it stands in the log. Text from other nodes is kept to one line, and so is each message of an exception above its stack trace.
  */
 final class LogLine extends LayoutBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME =

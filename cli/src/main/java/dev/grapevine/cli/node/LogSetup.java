@@ -11,13 +11,13 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.OnErrorConsoleStatusListener;
 
 /**
- * Sets up the log of the command. It goes to stderr, so that stdout holds nothing but results. A file in XML would do the same and take a
+ * Sets up the log of the command. The log goes to stderr, so that stdout holds nothing but results. A file in XML would do the same and take a
  * tenth of the time of a short command.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-        // Else Logback looks for faults of its own with what formats dates, which takes a hundredth of a second.
+        // Otherwise Logback loads date formatters to report faults of its own, which takes a hundredth of a second.
         context.getStatusManager().add(new OnErrorConsoleStatusListener());
         LogLine line = new LogLine();
         line.start();

@@ -89,7 +89,7 @@ public final class NodeCommand {
         }
     }
 
-    /** The file itself, or that of a folder, which is the one where Fabric has it if none is given. */
+    /** The given file, or core.yaml in the given folder; by default in the folder where Fabric looks. */
     static Path coreYaml(@Nullable Path given) {
         if (given == null) {
             return in(Path.of(System.getenv().getOrDefault("FABRIC_CFG_PATH", ".")));

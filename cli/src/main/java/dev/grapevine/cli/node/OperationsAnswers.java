@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The answers of a running peer's operations endpoint: checks that fail, and how much it has refused or could not send. Nothing where
- * the endpoint is off, or speaks TLS: that is for those who have a certificate for it.
+ * The answers of a running peer's operations endpoint: checks that fail, and how much it has refused or could not send. Empty if the endpoint is
+ * off, or speaks TLS, which may demand a client certificate.
  */
 record OperationsAnswers(String health, String metrics) {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -61,7 +61,7 @@ record OperationsAnswers(String health, String metrics) {
         return findings;
     }
 
-    /** Without what is in order, such as our own calls: a peer refuses whoever has its identity. */
+    /** Leaves out harmless refusals, such as of the doctor's own calls: a peer refuses a caller that has the peer's identity. */
     private void counted(String name, String what, List<Finding> findings) {
         List<String> reasons = metrics.lines()
                 .map(COUNTER::matcher)

@@ -40,7 +40,7 @@ final class PeerService implements AutoCloseable {
     private final PrometheusMeters meters;
     private final LogSpec logging;
     private final Semaphore news = new Semaphore(0);
-    /** As they were when they were last looked at, and when the peer was made. */
+    /** The fingerprints of the files at the last look, and when the peer was made. */
     private ByteString files;
 
     private ByteString taken;
@@ -102,7 +102,7 @@ final class PeerService implements AutoCloseable {
         }
     }
 
-    /** Says whether there are certificates that the peer can take, and has it take them as soon as this is answered. */
+    /** Says whether there are certificates that the peer can take, and has the peer take them once the request is answered. */
     private synchronized Reply look() {
         Verdict<PeerOptions> found = load();
         if (!found.isAccepted()) {

@@ -76,7 +76,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
         }
     }
 
-    /** By service discovery, which Go peers have, too. They answer clients; a channel may leave peers out. */
+    /** By service discovery, which Go peers have, too. Bootstrap peers answer clients; a channel may leave peers out. */
     private Finding found(String peer, String channel, DiscoveryClient discovery) {
         try {
             return seenBy(

@@ -17,10 +17,10 @@ final class Termination {
     }
 
     /**
-     * The same, for a service that has to see to something now and then.
+     * Waits for the end likewise, for a service that has to see to something now and then.
      *
      * @param meanwhile runs every half a minute; what it throws ends the waiting
-     * @param now has it run at once, for each permit
+     * @param now runs {@code meanwhile} at once, for each permit
      */
     static void await(Runnable meanwhile, Semaphore now, Runnable takeDown) {
         AtomicBoolean told = new AtomicBoolean();

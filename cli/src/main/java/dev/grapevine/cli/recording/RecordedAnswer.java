@@ -37,7 +37,7 @@ record RecordedAnswer(JsonNode line, ProposalResponse recorded) {
             }
             String here = String.valueOf(e.getCause() == null ? e : e.getCause().getMessage());
             String there = line.has("grpc") ? line.path("message").asText() : "";
-            Difference.require(OpenTexts.areEqual(here, there), "error of the call", here, there);
+            Difference.require(PeerSpecificTexts.areEqual(here, there), "error of the call", here, there);
         }
     }
 
@@ -58,13 +58,13 @@ record RecordedAnswer(JsonNode line, ProposalResponse recorded) {
     private static void compare(Response here, Response there, boolean unordered) {
         Difference.requireEqual("status", here.getStatus(), there.getStatus());
         Difference.require(
-                OpenTexts.areEqual(here.getMessage(), there.getMessage()),
+                PeerSpecificTexts.areEqual(here.getMessage(), there.getMessage()),
                 "message",
                 here.getMessage(),
                 there.getMessage());
         Difference.require(
                 unordered
-                        ? AnyOrder.areEqual(here.getPayload(), there.getPayload())
+                        ? UnorderedFields.areEqual(here.getPayload(), there.getPayload())
                         : here.getPayload().equals(there.getPayload()),
                 "payload of the response",
                 here.getPayload(),
@@ -82,7 +82,8 @@ record RecordedAnswer(JsonNode line, ProposalResponse recorded) {
         Difference.requireEqual("results", ours.getResults(), theirs.getResults());
         Difference.requireEqual("event", ours.getEvents(), theirs.getEvents());
         Difference.requireEqual("chaincode", ours.getChaincodeId(), theirs.getChaincodeId());
-        // The response stands in the payload as well. It has been compared, as far as its text is not each peer's own.
+        // The response stands in the payload as well. The message has been compared, but for the part that differs
+        // between peers.
         ByteString rest = here.toBuilder()
                 .setExtension(ours.toBuilder()
                         .setResponse(theirs.getResponse())
@@ -95,7 +96,8 @@ record RecordedAnswer(JsonNode line, ProposalResponse recorded) {
     }
 
     private static void compare(ChaincodeInterest here, ChaincodeInterest there) {
-        Difference.require(AnyOrder.areEqual(here.toByteString(), there.toByteString()), "interest", here, there);
+        Difference.require(
+                UnorderedFields.areEqual(here.toByteString(), there.toByteString()), "interest", here, there);
     }
 
     private void compare(Optional<TxPvtReadWriteSetWithConfigInfo> privateData) {
@@ -103,7 +105,7 @@ record RecordedAnswer(JsonNode line, ProposalResponse recorded) {
         line.path("private").forEach(set -> there.add(Recording.bytes(set)));
         Difference.requireEqual("private sets", privateData.isPresent() ? 1 : 0, there.size());
         privateData.ifPresent(set -> Difference.require(
-                AnyOrder.areEqual(set.toByteString(), there.get(0)),
+                UnorderedFields.areEqual(set.toByteString(), there.get(0)),
                 "private data",
                 set,
                 Recording.parse(there.get(0), TxPvtReadWriteSetWithConfigInfo.getDefaultInstance())));

@@ -30,9 +30,9 @@ final class RecordedConversation {
     private final Map<String, String> registered;
     private final Map<String, ChaincodeStream> streams = new HashMap<>();
     private final Deque<Said> left = new ArrayDeque<>();
-    /** Of each package what its chaincode asked last. */
+    /** The last request of each package's chaincode. */
     private final Map<String, ChaincodeMessage.Type> asked = new HashMap<>();
-    /** A peer names queries as it likes: the names here, by those in the recording. */
+    /** A peer names queries as it likes: this peer's ids of queries, by the ids in the recording. */
     private final Map<String, String> queries = new HashMap<>();
 
     /** @param registered the package ids under which chaincodes run, by label */
@@ -104,9 +104,12 @@ final class RecordedConversation {
         if (here.getType() == ChaincodeMessage.Type.ERROR) {
             String text = here.getPayload().toStringUtf8();
             Difference.require(
-                    OpenTexts.areEqual(text, there.getPayload().toStringUtf8()), what, text, there.getPayload());
+                    PeerSpecificTexts.areEqual(text, there.getPayload().toStringUtf8()),
+                    what,
+                    text,
+                    there.getPayload());
         } else if (question == ChaincodeMessage.Type.INVOKE_CHAINCODE) {
-            Difference.require(AnyOrder.areEqual(here.getPayload(), there.getPayload()), what, here, there);
+            Difference.require(UnorderedFields.areEqual(here.getPayload(), there.getPayload()), what, here, there);
         } else {
             Difference.requireEqual(what, here, isQuery(question) ? withOurName(here, there) : there);
         }

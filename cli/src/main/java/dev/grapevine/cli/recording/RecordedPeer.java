@@ -13,11 +13,15 @@ import dev.grapevine.chaincode.endorse.EndorserPorts;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
-import dev.grapevine.chaincode.proposal.ChannelRights;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.services.ChannelAccess;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +53,8 @@ final class RecordedPeer {
         this.channels = channels;
         this.conversation = conversation;
         this.trust = trust(channels.values().iterator().next().config());
-        ChannelRights rights = new ChannelRights(trust);
+        // Certificates that were valid when the recording was made may have expired since.
+        ChannelAccess rights = new ChannelAccess(trust, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         Packages packages = new Packages();
         endorser = new Endorser(new EndorserPorts(
                 ORGANISATION,
@@ -97,8 +102,11 @@ final class RecordedPeer {
     CompletableFuture<Answer> answer(JsonNode line, ProposalResponse response) {
         recorded = response.getResponse();
         conversation.begin(line.path("messages"));
-        CompletableFuture<Answer> answer = endorser.process(
-                Recording.parse(Recording.bytes(line.path("proposal")), SignedProposal.getDefaultInstance()));
+        SignedProposal signed =
+                Recording.parse(Recording.bytes(line.path("proposal")), SignedProposal.getDefaultInstance());
+        CompletableFuture<Answer> answer = CompletableFuture.completedFuture(signed)
+                .thenApply(UnpackedProposal::unpack)
+                .thenCompose(endorser::process);
         while (!answer.isDone()) {
             if (!conversation.next()) {
                 List.copyOf(deadlines).forEach(Runnable::run);

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Plays what real peers have endorsed to this one's classes. */
+/** Plays what real peers have endorsed to this peer's classes. */
 @Command(
         name = "endorsements",
         description = {

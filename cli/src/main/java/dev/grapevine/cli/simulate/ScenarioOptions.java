@@ -65,7 +65,7 @@ public final class ScenarioOptions {
     /**
      * Reads the scenario and checks the options.
      *
-     * @throws CommandFailure if it is not there or not right
+     * @throws CommandFailure if the scenario is missing or malformed
      */
     Scenario scenario() {
         if (peers < 2 || peers > MOST_PEERS) {

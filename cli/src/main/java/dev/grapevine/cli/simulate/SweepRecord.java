@@ -19,7 +19,7 @@ final class SweepRecord {
     private final Map<Long, String> results = new TreeMap<>();
 
     /**
-     * Reads what there is.
+     * Reads the results that the file has so far.
      *
      * @param subject what is being swept; a file about something else is refused
      */

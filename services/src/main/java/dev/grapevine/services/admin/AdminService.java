@@ -15,10 +15,11 @@ import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.Leadership;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
-import dev.grapevine.services.discovery.DiscoveryService;
+import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.state.CatchUpProgress;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -33,8 +34,9 @@ public final class AdminService extends MemberAdmin {
     private static final Logger log = LoggerFactory.getLogger(AdminService.class);
 
     private final ServedChannels channels;
+    private final ChannelAdministration administration;
     private final AccessControl access;
-    private final DiscoveryService.Peers peers;
+    private final VisiblePeers peers;
 
     /**
      * Serves administrators and readers.
@@ -44,8 +46,9 @@ public final class AdminService extends MemberAdmin {
      */
     public AdminService(
             ServedChannels channels,
+            ChannelAdministration administration,
             AccessControl access,
-            DiscoveryService.Peers peers,
+            VisiblePeers peers,
             Uses uses,
             AdminGate.Binding binding,
             Clock clock,
@@ -55,6 +58,7 @@ public final class AdminService extends MemberAdmin {
                 uses,
                 clientCertificateHash);
         this.channels = channels;
+        this.administration = administration;
         this.access = access;
         this.peers = peers;
     }
@@ -78,7 +82,7 @@ public final class AdminService extends MemberAdmin {
             return;
         }
         try {
-            channel.get().rebuild(wanted.getFrom());
+            channel.get().ledger().rebuild(wanted.getFrom());
             client.onNext(AdminResponse.getDefaultInstance());
             client.onCompleted();
         } catch (IllegalStateException impossible) {
@@ -87,14 +91,14 @@ public final class AdminService extends MemberAdmin {
     }
 
     private void leave(String name, StreamObserver<AdminResponse> client) {
-        // Not only those that are served: one that cannot be opened can be left.
+        // Not looked up among the served channels, since a channel that cannot be opened can be left.
         Verdict<ChannelId> left = ChannelId.isLegal(name)
-                ? channels.leave(new ChannelId(name))
-                : Verdict.rejected(ServedChannels.NOT_JOINED, name);
+                ? administration.leave(new ChannelId(name))
+                : Verdict.rejected(ChannelAdministration.NOT_JOINED, name);
         if (left.isAccepted()) {
             client.onNext(AdminResponse.getDefaultInstance());
             client.onCompleted();
-        } else if (left.rejection().reason().equals(ServedChannels.NOT_JOINED)) {
+        } else if (left.rejection().reason().equals(ChannelAdministration.NOT_JOINED)) {
             refuse(client, Status.NOT_FOUND, notHere(name));
         } else {
             refuse(client, Status.FAILED_PRECONDITION, left.rejection().toString());
@@ -115,8 +119,9 @@ public final class AdminService extends MemberAdmin {
         }
         String name = admitted.value().getChannelStatus().getChannel();
         channels.find(name)
-                .flatMap(channel -> channels.leadership(channel.id())
-                        .map(leadership -> status(channel, leadership, channels.catchUp(channel.id()))
+                .flatMap(channel -> administration
+                        .leadership(channel.id())
+                        .map(leadership -> status(channel, leadership, administration.catchUp(channel.id()))
                                 .setSeesCaller(
                                         sees(channel.id(), admitted.value().getCreator()))
                                 .build()))
@@ -131,26 +136,25 @@ public final class AdminService extends MemberAdmin {
     /** Which channels we are in is told to our own members only. */
     private Optional<Rejection> mayAskForStatus(AdminRequest request, SignedData caller) {
         return channels.find(request.getChannelStatus().getChannel())
-                .map(channel -> channel.authorise(caller))
+                .map(channel -> channel.authorise(ServedChannel.BLOCK_EVENTS, caller))
                 .orElseGet(() -> access.checkLocal(AccessControl.LocalRole.MEMBER, caller));
     }
 
     private boolean sees(ChannelId channel, ByteString identity) {
-        return peers.ofChannel(channel).getPeersByOrgMap().values().stream()
-                .flatMap(organisation -> organisation.getPeersList().stream())
-                .anyMatch(peer -> peer.getIdentity().equals(identity));
+        return peers.inChannel(channel).join().stream()
+                .anyMatch(peer -> peer.signed().getIdentity().equals(identity));
     }
 
     private static ChannelStatusResponse.Builder status(
             ServedChannel channel, Leadership leadership, Optional<CatchUpProgress> catchUp) {
         ChannelStatusResponse.Builder status = ChannelStatusResponse.newBuilder()
-                .setHeight(channel.height())
+                .setHeight(channel.chain().height())
                 .setMspId(leadership.organisation().name())
                 .setLeader(leadership.leader().map(PkiId::bytes).orElse(ByteString.EMPTY))
                 .setIsLeader(leadership.ours())
-                .setConfigSequence(channel.configSequence())
-                .setValidatedHeight(channel.validatedHeight())
-                .setValidationObstacle(channel.obstacle().orElse(""));
+                .setConfigSequence(channel.config().sequence())
+                .setValidatedHeight(channel.ledger().validatedHeight())
+                .setValidationObstacle(channel.ledger().obstacle().orElse(""));
         catchUp.ifPresent(progress -> status.setCatchUp(catchUp(progress)));
         return status;
     }

@@ -95,8 +95,21 @@ public final class SnapshotService extends SnapshotGrpc.SnapshotImplBase {
             return Verdict.rejected("no-channel", "missing channel ID");
         }
         return channels.find(channel)
-                .map(ServedChannel::snapshots)
+                .map(SnapshotService::requests)
                 .orElseGet(() -> Verdict.rejected("no-channel", "cannot find ledger for channel " + channel));
+    }
+
+    /** Refused if this peer does not keep the state that belongs in a snapshot. */
+    private static Verdict<SnapshotRequests> requests(ServedChannel channel) {
+        String why = channel.ledger()
+                .state()
+                .map(state -> state.obstacle().orElse(""))
+                .orElse("this peer does not validate transactions");
+        return why.isEmpty()
+                ? Verdict.accepted(channel.ledger().snapshots().orElseThrow())
+                : Verdict.rejected(
+                        "no-state",
+                        "there is no world state of channel " + channel.id() + " to take a snapshot of: " + why);
     }
 
     private static <M> void answer(StreamObserver<M> client, Verdict<M> verdict) {

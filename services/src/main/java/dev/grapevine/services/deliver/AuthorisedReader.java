@@ -13,7 +13,7 @@ public final class AuthorisedReader {
     private final Clock clock;
     private long sequence;
 
-    /** @param signed what it was let in with */
+    /** @param signed the request that the client was let in with */
     public AuthorisedReader(DeliverChain chain, SignedData signed, Clock clock) {
         this.chain = chain;
         this.signed = signed;
@@ -21,7 +21,7 @@ public final class AuthorisedReader {
         this.sequence = chain.configSequence();
     }
 
-    /** Whether it may have what comes next; looked at again when the configuration has changed. */
+    /** Whether the client may have the next block; its rights are checked again when the configuration has changed. */
     public boolean mayStay() {
         if (SeekParser.hasExpired(chain, signed, clock.instant())) {
             return false;

@@ -11,7 +11,7 @@ public interface DeliverChain {
     /** Number of blocks, those before {@link #first} included; at least one. */
     long height();
 
-    /** How many blocks are as they will stay. The last ones may still get their validation codes. */
+    /** How many blocks are as they will stay. The last blocks may still get their validation codes. */
     default long settledHeight() {
         return height();
     }
@@ -34,7 +34,7 @@ public interface DeliverChain {
     /** Sequence of the configuration in force; a stream's authorisation is looked at again when it grows. */
     long configSequence();
 
-    /** Why this client may not read, if so. */
+    /** Why this client may not read; empty if the client may. */
     Optional<Rejection> authorise(SignedData seek);
 
     /** When the client's certificate expires; empty if that cannot be told. */

@@ -75,7 +75,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
         cancel();
     }
 
-    /** The client sends no further request; the one being served goes on, as in Fabric. */
+    /** The client sends no further request; the request being served goes on, as in Fabric. */
     @Override
     public void onCompleted() {
         noMoreRequests = true;
@@ -169,7 +169,8 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             }
             return false;
         }
-        // A client that waits for blocks waits for their codes, too; one that takes what there is gets it at once.
+        // A client that waits for blocks waits for their codes, too; a client that takes only the blocks at hand gets
+        // them at once.
         if (!range.failIfNotReady() && Long.compareUnsigned(next, chain.settledHeight()) >= 0) {
             return false;
         }

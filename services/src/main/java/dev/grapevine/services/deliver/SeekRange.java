@@ -8,7 +8,7 @@ import org.hyperledger.fabric.protos.orderer.SeekPosition;
 /**
  * From where to where a client wants blocks. Numbers are unsigned.
  *
- * @param last the last block wanted; all ones when the stream is to go on for ever
+ * @param last the last block wanted; the largest unsigned number when the stream is to go on for ever
  * @param failIfNotReady whether to end with NOT_FOUND instead of waiting for a block that does not exist yet
  */
 record SeekRange(long first, long last, boolean failIfNotReady) {
@@ -16,7 +16,7 @@ record SeekRange(long first, long last, boolean failIfNotReady) {
 
     /**
      * Resolves a seek against the chain as it is now, with Fabric's odd cases: only a stop given by number is checked against
-     * the start; any other stop before the start is one that never comes.
+     * the start; any other stop before the start is never reached.
      *
      * @param begin number of the first block that is here
      */

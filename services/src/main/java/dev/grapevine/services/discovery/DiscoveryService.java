@@ -4,23 +4,24 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.BoundedParser;
-import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
-import dev.grapevine.services.plan.EndorsementPlans;
+import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.VisiblePeers;
+import dev.grapevine.services.plan.EndorsementPlan;
+import dev.grapevine.services.plan.EndorsementPlanner;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQuery;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQueryResult;
 import org.hyperledger.fabric.protos.discovery.DiscoveryGrpc;
-import org.hyperledger.fabric.protos.discovery.EndorsementDescriptor;
 import org.hyperledger.fabric.protos.discovery.Error;
-import org.hyperledger.fabric.protos.discovery.PeerMembershipResult;
 import org.hyperledger.fabric.protos.discovery.Query;
 import org.hyperledger.fabric.protos.discovery.QueryResult;
 import org.hyperledger.fabric.protos.discovery.Request;
@@ -31,22 +32,14 @@ import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 
 /** {@code discovery.Discovery}: peers of a channel, peers this node sees, a channel's configuration, whom to ask for endorsements. */
 public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
-    /** The peers that this node sees. Safe from any thread. */
-    public interface Peers {
-        /** Alive peers by organisation, with their alive messages. */
-        PeerMembershipResult local();
-
-        /** Those of them in a channel, with their state info too; this node included. */
-        PeerMembershipResult ofChannel(ChannelId channel);
-    }
 
     /** In one request, each interest counted; each costs a signature check and may be answered with everybody there is. */
     static final int MAX_QUERIES = 16;
 
     private final ServedChannels channels;
     private final AccessControl access;
-    private final Peers peers;
-    private final EndorsementPlans plans;
+    private final VisiblePeers peers;
+
     private final AccessControl.LocalRole localRole;
     private final boolean boundToTls;
     private final Supplier<ByteString> clientCertificateHash;
@@ -62,15 +55,14 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
     public DiscoveryService(
             ServedChannels channels,
             AccessControl access,
-            Peers peers,
-            EndorsementPlans plans,
+            VisiblePeers peers,
             AccessControl.LocalRole localRole,
             boolean boundToTls,
             Supplier<ByteString> clientCertificateHash) {
         this.channels = channels;
         this.access = access;
         this.peers = peers;
-        this.plans = plans;
+
         this.localRole = localRole;
         this.boundToTls = boundToTls;
         this.clientCertificateHash = clientCertificateHash;
@@ -140,7 +132,9 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
 
     private QueryResult answerLocal(Query query) {
         return query.getQueryCase() == Query.QueryCase.LOCAL_PEERS
-                ? QueryResult.newBuilder().setMembers(peers.local()).build()
+                ? QueryResult.newBuilder()
+                        .setMembers(VisiblePeer.byOrganisation(peers.all().join()))
+                        .build()
                 : error("unknown or missing request type");
     }
 
@@ -148,38 +142,48 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
         return switch (query.getQueryCase()) {
             case CONFIG_QUERY ->
                 QueryResult.newBuilder()
-                        .setConfigResult(channel.discoveryConfig())
+                        .setConfigResult(DiscoveryConfiguration.of(channel.config()))
                         .build();
-            case PEER_QUERY -> members(query.getPeerQuery().getFilter(), channel.id());
-            case CC_QUERY -> endorsers(query.getCcQuery(), channel.id());
+            case PEER_QUERY -> members(query.getPeerQuery().getFilter(), channel);
+            case CC_QUERY -> endorsers(query.getCcQuery(), channel);
             default -> error("unknown or missing request type");
         };
     }
 
-    private QueryResult members(ChaincodeInterest filter, ChannelId channel) {
-        Verdict<PeerMembershipResult> members = filter.getChaincodesCount() == 0
-                ? Verdict.accepted(peers.ofChannel(channel))
-                : plans.endorsers(channel, filter);
+    private QueryResult members(ChaincodeInterest filter, ServedChannel channel) {
+        Verdict<List<VisiblePeer>> members = filter.getChaincodesCount() == 0
+                ? Verdict.accepted(peers.inChannel(channel.id()).join())
+                : planner(channel, filter).map(EndorsementPlanner::endorsers);
         return members.isAccepted()
-                ? QueryResult.newBuilder().setMembers(members.value()).build()
+                ? QueryResult.newBuilder()
+                        .setMembers(VisiblePeer.byOrganisation(members.value()))
+                        .build()
                 : error(members.rejection().detail());
     }
 
-    private QueryResult endorsers(ChaincodeQuery query, ChannelId channel) {
+    private QueryResult endorsers(ChaincodeQuery query, ServedChannel channel) {
         String defect = defect(query);
         if (!defect.isEmpty()) {
             return error(defect);
         }
         ChaincodeQueryResult.Builder result = ChaincodeQueryResult.newBuilder();
         for (ChaincodeInterest interest : query.getInterestsList()) {
-            Verdict<EndorsementDescriptor> plan = plans.plan(channel, interest);
+            Verdict<EndorsementPlan> plan = planner(channel, interest).then(EndorsementPlanner::plan);
             if (!plan.isAccepted()) {
                 return error("failed constructing descriptor for " + describe(interest) + ": "
                         + plan.rejection().detail());
             }
-            result.addContent(plan.value());
+            result.addContent(plan.value().describe(interest.getChaincodes(0).getName()));
         }
         return QueryResult.newBuilder().setCcQueryRes(result).build();
+    }
+
+    /** Clients dial endorsers themselves, so a peer without an external endpoint is of no use to them. */
+    private Verdict<EndorsementPlanner> planner(ServedChannel channel, ChaincodeInterest interest) {
+        List<VisiblePeer> reachable = peers.inChannel(channel.id()).join().stream()
+                .filter(peer -> peer.member().hasExternalEndpoint())
+                .toList();
+        return EndorsementPlanner.of(channel, reachable, interest);
     }
 
     private static String defect(ChaincodeQuery query) {
@@ -196,7 +200,7 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
                 : "";
     }
 
-    /** As Fabric writes it, by which clients know it; without the policies of keys. */
+    /** An interest as Fabric prints it, since clients match on the text; without the policies of keys. */
     private static String describe(ChaincodeInterest interest) {
         StringBuilder text = new StringBuilder();
         for (ChaincodeCall call : interest.getChaincodesList()) {

@@ -5,11 +5,13 @@ import static dev.grapevine.services.endorser.SystemChaincode.success;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.AccessControl.LocalRole;
+import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.nio.file.Path;
@@ -24,14 +26,15 @@ import org.hyperledger.fabric.protos.peer.JoinBySnapshotStatus;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /** CSCC: joins channels and tells of their configuration. */
-record ConfigurationChaincode(ServedChannels channels, AccessControl access) implements SystemChaincode {
+record ConfigurationChaincode(ServedChannels channels, ChannelAdministration administration, AccessControl access)
+        implements SystemChaincode {
     static final String NAME = "cscc";
 
     /** How long a caller waits to hear whether a snapshot is good. */
     private static final long PATIENCE_SECONDS = 10;
 
     @Override
-    public Response invoke(Proposal proposal) {
+    public Response invoke(UnpackedProposal proposal) {
         return switch (proposal.function()) {
             case "JoinChain" -> withArgument(proposal, block -> join(proposal, block));
             case "JoinChainBySnapshot" -> withArgument(proposal, folder -> joinWith(proposal, folder.toStringUtf8()));
@@ -45,22 +48,22 @@ record ConfigurationChaincode(ServedChannels channels, AccessControl access) imp
                         name -> ofChannel(
                                 proposal,
                                 name,
-                                channel -> success(channel.config().toByteString())));
+                                channel -> success(channel.config().message().toByteString())));
             default -> error("Requested function " + proposal.function() + " not found.");
         };
     }
 
-    private static Response withArgument(Proposal proposal, Function<ByteString, Response> function) {
+    private static Response withArgument(UnpackedProposal proposal, Function<ByteString, Response> function) {
         int count = proposal.arguments().size();
         return count < 2
                 ? error("Incorrect number of arguments, " + count)
                 : function.apply(proposal.arguments().get(1));
     }
 
-    private Response join(Proposal proposal, ByteString bytes) {
+    private Response join(UnpackedProposal proposal, ByteString bytes) {
         return forAdministrators(proposal, () -> {
             try {
-                Verdict<ChannelId> joined = channels.join(Block.parseFrom(bytes));
+                Verdict<ChannelId> joined = administration.join(Block.parseFrom(bytes));
                 return joined.isAccepted()
                         ? success(ByteString.EMPTY)
                         : error("\"JoinChain\" failed: " + joined.rejection().detail());
@@ -70,19 +73,20 @@ record ConfigurationChaincode(ServedChannels channels, AccessControl access) imp
         });
     }
 
-    private Response forAdministrators(Proposal proposal, Supplier<Response> function) {
-        return access.checkLocal(LocalRole.ADMIN, proposal.caller())
+    private Response forAdministrators(UnpackedProposal proposal, Supplier<Response> function) {
+        return access.checkLocal(LocalRole.ADMIN, proposal.creator())
                 .map(refusal -> error("access denied for [" + proposal.function() + "]: [" + refusal.detail() + "]"))
                 .orElseGet(function);
     }
 
-    /** Joins with a snapshot. What takes longer than the caller should wait goes on; that is what the status is for. */
-    private Response joinWith(Proposal proposal, String folder) {
+    /** Joins with a snapshot. Joining goes on when the caller has waited long enough; JoinBySnapshotStatus tells of the end. */
+    private Response joinWith(UnpackedProposal proposal, String folder) {
         return forAdministrators(proposal, () -> {
             if (folder.isEmpty()) {
                 return error("Cannot join the channel, no snapshot directory provided");
             }
-            return channels.join(Path.of(folder))
+            return administration
+                    .join(Path.of(folder))
                     .thenApply(joined -> joined.isAccepted()
                             ? success(ByteString.EMPTY)
                             : error("cannot create ledger from snapshot " + folder + ": "
@@ -92,17 +96,18 @@ record ConfigurationChaincode(ServedChannels channels, AccessControl access) imp
         });
     }
 
-    private Response joining(Proposal proposal) {
+    private Response joining(UnpackedProposal proposal) {
         return forAdministrators(proposal, () -> {
             JoinBySnapshotStatus.Builder status = JoinBySnapshotStatus.newBuilder();
-            channels.joiningWith()
+            administration
+                    .joiningWith()
                     .ifPresent(folder -> status.setInProgress(true).setBootstrappingSnapshotDir(folder.toString()));
             return success(status.build().toByteString());
         });
     }
 
-    private Response list(Proposal proposal) {
-        Optional<Rejection> refusal = access.checkLocal(LocalRole.MEMBER, proposal.caller());
+    private Response list(UnpackedProposal proposal) {
+        Optional<Rejection> refusal = access.checkLocal(LocalRole.MEMBER, proposal.creator());
         if (refusal.isPresent()) {
             return error("access denied for [GetChannels]: [" + refusal.get().detail() + "]");
         }
@@ -114,19 +119,20 @@ record ConfigurationChaincode(ServedChannels channels, AccessControl access) imp
     }
 
     private static Response configBlock(ServedChannel channel) {
-        return channel.configBlock()
-                .map(block -> success(block.toByteString()))
-                .orElseGet(() -> error("cannot serve the configuration block. " + ServedChannel.beginning(channel)
+        return channel.chain()
+                .configBlock()
+                .map(SystemChaincode::success)
+                .orElseGet(() -> error("cannot serve the configuration block. " + channel.beginning()
                         + "; GetChannelConfig tells the configuration"));
     }
 
-    private Response ofChannel(Proposal proposal, ByteString name, Function<ServedChannel, Response> answer) {
+    private Response ofChannel(UnpackedProposal proposal, ByteString name, Function<ServedChannel, Response> answer) {
         Optional<ServedChannel> channel = channels.find(name.toStringUtf8());
         if (channel.isEmpty()) {
             return error("Unknown channel ID, " + name.toStringUtf8());
         }
         Optional<Rejection> refusal =
-                access.checkChannel(channel.get().id(), NAME + "/" + proposal.function(), proposal.caller());
+                access.checkChannel(channel.get().id(), NAME + "/" + proposal.function(), proposal.creator());
         return refusal.isPresent()
                 ? error("access denied for [" + proposal.function() + "][" + name.toStringUtf8() + "]: "
                         + refusal.get().detail())

@@ -4,12 +4,19 @@ import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static dev.grapevine.services.endorser.SystemChaincode.success;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.ledger.chain.Chain;
+import dev.grapevine.ledger.chain.ChainInfo;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockchainInfo;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.peer.ProcessedTransaction;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /** QSCC: queries on a channel's ledger. */
@@ -18,7 +25,7 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
     private static final long LAST = -1;
 
     @Override
-    public Response invoke(Proposal proposal) {
+    public Response invoke(UnpackedProposal proposal) {
         int count = proposal.arguments().size();
         if (count < 2) {
             return error("Incorrect number of arguments, " + count);
@@ -32,7 +39,8 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
         if (channel.isEmpty()) {
             return error("Invalid chain ID, " + name);
         }
-        Optional<Rejection> refusal = access.checkChannel(channel.get().id(), NAME + "/" + function, proposal.caller());
+        Optional<Rejection> refusal =
+                access.checkChannel(channel.get().id(), NAME + "/" + function, proposal.creator());
         if (refusal.isPresent()) {
             return error("access denied for [" + function + "][" + name + "]: ["
                     + refusal.get().detail() + "]");
@@ -45,21 +53,47 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
 
     private static Response query(String function, ServedChannel channel, ByteString argument) {
         return switch (function) {
-            case "GetChainInfo" -> success(channel.info().toByteString());
+            case "GetChainInfo" -> success(info(channel.chain()).toByteString());
             case "GetBlockByNumber" -> byNumber(channel, argument.toStringUtf8());
-            case "GetBlockByHash" -> found(channel, channel.blockByHash(argument), "block with that hash");
+            case "GetBlockByHash" -> found(channel, channel.chain().blockByHash(argument), "block with that hash");
             case "GetBlockByTxID" ->
                 found(
                         channel,
-                        channel.blockByTransaction(argument.toStringUtf8()),
+                        channel.chain().blockByTransaction(argument.toStringUtf8()),
                         "block with txID " + argument.toStringUtf8());
             case "GetTransactionByID" ->
                 found(
                         channel,
-                        channel.transaction(argument.toStringUtf8()),
+                        channel.chain()
+                                .transaction(argument.toStringUtf8())
+                                .map(stored -> processed(stored.envelope(), stored.code())),
                         "transaction with id " + argument.toStringUtf8());
             default -> error("Requested function " + function + " not found.");
         };
+    }
+
+    private static BlockchainInfo info(Chain chain) {
+        ChainInfo info = chain.info();
+        BlockchainInfo.Builder answer = BlockchainInfo.newBuilder()
+                .setHeight(info.height())
+                .setCurrentBlockHash(info.currentHash())
+                .setPreviousBlockHash(info.previousHash());
+        if (chain.first() > 0) {
+            answer.getBootstrappingSnapshotInfoBuilder().setLastBlockInSnapshot(chain.first() - 1);
+        }
+        return answer.build();
+    }
+
+    private static ByteString processed(ByteString envelope, int code) {
+        try {
+            return ProcessedTransaction.newBuilder()
+                    .setTransactionEnvelope(Envelope.parseFrom(envelope))
+                    .setValidationCode(code)
+                    .build()
+                    .toByteString();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("a stored transaction does not parse", e);
+        }
     }
 
     /** The largest 64-bit number stands for the last block, as in Fabric's block store. */
@@ -70,15 +104,12 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
         } catch (NumberFormatException e) {
             return error("Failed to parse block number '" + text + "': it must be a decimal number");
         }
-        long height = channel.height();
-        long wanted = number == LAST ? height - 1 : number;
-        boolean isHere = Long.compareUnsigned(wanted, height) < 0 && Long.compareUnsigned(wanted, channel.first()) >= 0;
-        return found(channel, isHere ? Optional.of(channel.block(wanted)) : Optional.empty(), "block number " + text);
+        long wanted = number == LAST ? channel.chain().height() - 1 : number;
+        return found(channel, channel.block(wanted).map(Block::toByteString), "block number " + text);
     }
 
-    private static Response found(ServedChannel channel, Optional<? extends MessageLite> answer, String what) {
-        String why = channel.first() == 0 ? "there is none" : "it is not here. " + ServedChannel.beginning(channel);
-        return answer.map(message -> success(message.toByteString()))
-                .orElseGet(() -> error("Failed to get " + what + ": " + why));
+    private static Response found(ServedChannel channel, Optional<ByteString> answer, String what) {
+        String why = channel.chain().first() == 0 ? "there is none" : "it is not here. " + channel.beginning();
+        return answer.map(SystemChaincode::success).orElseGet(() -> error("Failed to get " + what + ": " + why));
     }
 }

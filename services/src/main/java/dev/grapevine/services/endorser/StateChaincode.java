@@ -5,6 +5,7 @@ import static dev.grapevine.services.endorser.SystemChaincode.success;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.chain.ChannelState;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.state.Space;
@@ -35,13 +36,14 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     private static final long MAX_BYTES = 2 << 20;
 
     @Override
-    public Response invoke(Proposal proposal) {
+    public Response invoke(UnpackedProposal proposal) {
         Optional<ServedChannel> channel = channels.find(proposal.channel());
         if (channel.isEmpty()) {
             return error("in which channel? the proposal must name one");
         }
         String function = proposal.function();
-        Optional<Rejection> refusal = access.checkChannel(channel.get().id(), NAME + "/" + function, proposal.caller());
+        Optional<Rejection> refusal =
+                access.checkChannel(channel.get().id(), NAME + "/" + function, proposal.creator());
         if (refusal.isPresent()) {
             return error("access denied for [" + function + "][" + proposal.channel() + "]: ["
                     + refusal.get().detail() + "]");

@@ -1,6 +1,7 @@
 package dev.grapevine.services.endorser;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /** A chaincode that is part of the peer. */
@@ -9,7 +10,7 @@ interface SystemChaincode {
     int ERROR = 500;
 
     /** Runs the function that the proposal names, after checking that its caller may. */
-    Response invoke(Proposal proposal);
+    Response invoke(UnpackedProposal proposal);
 
     static Response success(ByteString payload) {
         return Response.newBuilder().setStatus(OK).setPayload(payload).build();

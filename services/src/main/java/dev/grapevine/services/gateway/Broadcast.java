@@ -13,7 +13,7 @@ import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
  * @param patience for one ordering node
  */
 record Broadcast(RemoteCalls calls, Duration patience) {
-    /** Fabric's words of a BFT node that has heard of the transaction from another one. */
+    /** Fabric's words of a BFT node that has the transaction from another ordering node already. */
     private static final String KNOWN = "failed to submit request: request already exists";
 
     private static final int CLIENT_ERRORS = 400;
@@ -22,7 +22,7 @@ record Broadcast(RemoteCalls calls, Duration patience) {
     /**
      * The answer of an ordering node, or why there is none.
      *
-     * @param refused it says that the transaction is at fault, so that others will not take it either
+     * @param refused the node blames the transaction, so other nodes will refuse it, too
      */
     record Outcome(boolean accepted, boolean refused, ErrorDetail detail) {}
 
@@ -31,7 +31,7 @@ record Broadcast(RemoteCalls calls, Duration patience) {
         return calls.ask(orderer, AtomicBroadcastGrpc.getBroadcastMethod(), transaction, patience)
                 .handle((response, failure) -> failure == null
                         ? outcome(orderer, response)
-                        : new Outcome(false, false, orderer.detail(Refusals.describe(failure))));
+                        : new Outcome(false, false, orderer.detail(GatewayErrors.describe(failure))));
     }
 
     private static Outcome outcome(RemoteNode orderer, BroadcastResponse response) {

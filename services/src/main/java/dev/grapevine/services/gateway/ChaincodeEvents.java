@@ -4,6 +4,8 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.deliver.AuthorisedReader;
 import io.grpc.Status.Code;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -20,26 +22,27 @@ import org.hyperledger.fabric.protos.orderer.SeekPosition;
  *
  * @param executor where blocks are read; its tasks may wait for the disk
  */
-record ChaincodeEvents(GatewayChannel.Source channels, Executor executor, Clock clock) {
+record ChaincodeEvents(ServedChannels channels, Executor executor, Clock clock) {
     private static final String RESOURCE = "gateway/ChaincodeEvents";
 
     void stream(SignedChaincodeEventsRequest signed, ServerCallStreamObserver<ChaincodeEventsResponse> client) {
-        ChaincodeEventsRequest request =
-                SignedCall.parse(signed.getRequest(), ChaincodeEventsRequest.getDefaultInstance(), "chaincode events");
+        ChaincodeEventsRequest request = SignedRequests.parse(
+                signed.getRequest(), ChaincodeEventsRequest.getDefaultInstance(), "chaincode events");
         SignedData caller = new SignedData(request.getIdentity(), signed.getRequest(), signed.getSignature());
-        GatewayChannel channel = SignedCall.authorise(channels, request.getChannelId(), RESOURCE, caller);
+        ServedChannel channel = SignedRequests.authorise(channels, request.getChannelId(), RESOURCE, caller);
         if (request.getChaincodeId().isEmpty()) {
-            throw Refusals.of(Code.INVALID_ARGUMENT, "the events of which chaincode? the request must name one");
+            throw GatewayErrors.of(Code.INVALID_ARGUMENT, "the events of which chaincode? the request must name one");
         }
-        long position = position(request.getStartPosition(), channel.ledger());
+        long position = position(request.getStartPosition(), channel.readable());
         EventStream events = new EventStream(
                 client,
                 new EventSelection(request.getChaincodeId(), request.getAfterTransactionId()),
-                new AuthorisedReader(channel.readers(), caller, clock));
+                new AuthorisedReader(channel.forReadersOf(RESOURCE), caller, clock));
         events.watchClient();
-        CompletableFuture<Void> unused = start(channel.ledger(), request.getAfterTransactionId(), position)
-                .thenAccept(first ->
-                        channel.ledger().blocks(Height.ofBlock(first), executor).subscribe(events))
+        CompletableFuture<Void> unused = start(channel.readable(), request.getAfterTransactionId(), position)
+                .thenAccept(first -> channel.readable()
+                        .blocks(Height.ofBlock(first), executor)
+                        .subscribe(events))
                 .exceptionally(failure -> {
                     events.onError(failure);
                     return null;
@@ -51,14 +54,14 @@ record ChaincodeEvents(GatewayChannel.Source channels, Executor executor, Clock 
             case SPECIFIED -> position.getSpecified().getNumber();
             case NEXT_COMMIT, TYPE_NOT_SET -> ledger.height();
             default ->
-                throw Refusals.of(
+                throw GatewayErrors.of(
                         Code.INVALID_ARGUMENT,
                         "invalid start position type: " + position.getTypeCase()
                                 + "; there are SPECIFIED, with a block number, and NEXT_COMMIT");
         };
     }
 
-    /** The block of the last transaction that the client has dealt with, if that is here, whatever position it names. */
+    /** The block of the client's last transaction if this peer has that transaction, else the requested position. */
     private static CompletableFuture<Long> start(ChannelLedger ledger, String after, long position) {
         return after.isEmpty()
                 ? CompletableFuture.completedFuture(position)

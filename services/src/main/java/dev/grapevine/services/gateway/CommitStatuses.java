@@ -2,6 +2,8 @@ package dev.grapevine.services.gateway;
 
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.TransactionStatus;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
 import io.grpc.Status.Code;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gateway.CommitStatusRequest;
@@ -10,28 +12,28 @@ import org.hyperledger.fabric.protos.gateway.SignedCommitStatusRequest;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** Tells what became of a transaction, once it is committed here. */
-record CommitStatuses(GatewayChannel.Source channels) {
+record CommitStatuses(ServedChannels channels) {
     private static final String RESOURCE = "gateway/CommitStatus";
 
-    /** Done when the transaction is committed; whoever no longer waits for it cancels. */
+    /** Done when the transaction is committed; a caller that stops waiting cancels the future. */
     CompletableFuture<CommitStatusResponse> answer(SignedCommitStatusRequest signed) {
         CommitStatusRequest request =
-                SignedCall.parse(signed.getRequest(), CommitStatusRequest.getDefaultInstance(), "commit status");
+                SignedRequests.parse(signed.getRequest(), CommitStatusRequest.getDefaultInstance(), "commit status");
         if (request.getIdentity().isEmpty()) {
-            throw Refusals.of(Code.INVALID_ARGUMENT, "no identity provided");
+            throw GatewayErrors.of(Code.INVALID_ARGUMENT, "no identity provided");
         }
         if (request.getChannelId().isEmpty()) {
-            throw Refusals.of(Code.INVALID_ARGUMENT, "no channel ID provided");
+            throw GatewayErrors.of(Code.INVALID_ARGUMENT, "no channel ID provided");
         }
         if (request.getTransactionId().isEmpty()) {
-            throw Refusals.of(Code.INVALID_ARGUMENT, "transaction ID should not be empty");
+            throw GatewayErrors.of(Code.INVALID_ARGUMENT, "transaction ID should not be empty");
         }
-        GatewayChannel channel = SignedCall.authorise(
+        ServedChannel channel = SignedRequests.authorise(
                 channels,
                 request.getChannelId(),
                 RESOURCE,
                 new SignedData(request.getIdentity(), signed.getRequest(), signed.getSignature()));
-        CompletableFuture<TransactionStatus> status = channel.ledger().committed(request.getTransactionId());
+        CompletableFuture<TransactionStatus> status = channel.readable().committed(request.getTransactionId());
         CompletableFuture<CommitStatusResponse> answer = status.thenApply(CommitStatuses::response);
         // The cancelling of what follows from a future does not reach the future.
         CompletableFuture<CommitStatusResponse> unused = answer.whenComplete((done, failure) -> status.cancel(false));
@@ -40,7 +42,7 @@ record CommitStatuses(GatewayChannel.Source channels) {
 
     private static CommitStatusResponse response(TransactionStatus status) {
         if (status.code() == TxValidationCode.NOT_VALIDATED) {
-            throw Refusals.of(
+            throw GatewayErrors.of(
                     Code.ABORTED,
                     "the transaction is committed at " + status.place()
                             + ", but this peer does not validate the channel, and its log says why: ask another peer");

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 
 /**
- * The connections that the gateway has to other nodes. Each is kept for the next call, and closed when nobody has used it for a while or
+ * The connections that the gateway has to other nodes. A connection is kept for the next call, and closed when it has been idle for a while or
  * its node has failed. Safe from any thread.
  */
 public final class Connections implements AutoCloseable {
-    /** Most that are kept; the one that was not used for longest goes first. */
+    /** Most connections that are kept; the least recently used is closed first. */
     private static final int MOST = 500;
     /** A connection without calls is closed after so long, and made again by the next call. */
     private static final Duration IDLE = Duration.ofMinutes(5);
@@ -59,7 +59,7 @@ public final class Connections implements AutoCloseable {
     /**
      * The connection to a node, which need not stand yet.
      *
-     * @throws IllegalArgumentException if there can be none: its address or the certificates of its authorities are of no use
+     * @throws IllegalArgumentException if the node's address or the certificates of its authorities are of no use
      */
     synchronized ManagedChannel to(RemoteNode node) {
         if (closed) {
@@ -73,7 +73,7 @@ public final class Connections implements AutoCloseable {
         return channel;
     }
 
-    /** Closes a connection that has failed, once the calls on it have ended. The next one begins afresh, without waiting. */
+    /** Closes a connection that has failed, once the calls on it have ended. The next connection begins afresh, without waiting. */
     synchronized void drop(RemoteNode node, ManagedChannel failed) {
         kept.remove(node, failed);
         failed.shutdown();

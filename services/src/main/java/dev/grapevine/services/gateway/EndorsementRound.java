@@ -1,7 +1,9 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
+import dev.grapevine.services.plan.EndorsementPlan;
 import io.grpc.Status.Code;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the endorsements of one transaction: asks the endorsers of a combination at the same time, another one of the same group where
- * one fails, and the next combination when a group has no more. Answers come on any thread.
+ * Collects the endorsements of one transaction: asks the endorsers of a combination at the same time, another peer of the same group where
+ * an endorser fails, and the next combination when a group has no more. Answers come on any thread.
  */
 final class EndorsementRound {
     private static final Logger log = LoggerFactory.getLogger(EndorsementRound.class);
@@ -28,7 +30,7 @@ final class EndorsementRound {
     private final ProposalCalls calls;
     private final Proposed proposal;
     private final List<Map<String, Integer>> layouts;
-    private final Map<String, Deque<RemoteEndorser>> untried = new HashMap<>();
+    private final Map<String, Deque<VisiblePeer>> untried = new HashMap<>();
     private final Map<String, List<Endorsement>> collected = new HashMap<>();
     private final List<ErrorDetail> details = new ArrayList<>();
     /** The result that all endorsers must come to. */
@@ -44,8 +46,8 @@ final class EndorsementRound {
         });
     }
 
-    /** Counts what an endorser has answered before the round, if the plan has any use for it. */
-    synchronized void add(RemoteEndorser endorser, ProposalResponse response) {
+    /** Counts what an endorser has answered before the round, if the endorser is in a group of the plan. */
+    synchronized void add(VisiblePeer endorser, ProposalResponse response) {
         result = response.getPayload();
         untried.forEach((group, endorsers) -> {
             if (endorsers.remove(endorser)) {
@@ -54,7 +56,7 @@ final class EndorsementRound {
         });
     }
 
-    /** Fails with everything that endorsers have said if there are too few of one mind. */
+    /** Fails with everything that endorsers have said if too few of them agree. */
     CompletableFuture<ChaincodeEndorsedAction> collect() {
         return tryLayout(0);
     }
@@ -80,22 +82,22 @@ final class EndorsementRound {
 
     /** Done when a member of a group has endorsed, or none is left to ask. */
     private CompletableFuture<Void> askOne(String group) {
-        RemoteEndorser next = next(group);
+        VisiblePeer next = next(group);
         return next == null
                 ? CompletableFuture.completedFuture(null)
-                : calls.ask(next.node(), proposal)
+                : calls.ask(next, proposal)
                         .thenCompose(answer ->
-                                take(group, next, answer) ? CompletableFuture.completedFuture(null) : askOne(group));
+                                take(group, answer) ? CompletableFuture.completedFuture(null) : askOne(group));
     }
 
-    private synchronized @Nullable RemoteEndorser next(String group) {
+    private synchronized @Nullable VisiblePeer next(String group) {
         return untried.get(group).poll();
     }
 
-    /** Keeps an endorsement; false if there is none, or one of another result. */
-    private synchronized boolean take(String group, RemoteEndorser endorser, EndorserAnswer answer) {
+    /** Keeps an endorsement; false if the answer has no endorsement, or another result than the first. */
+    private synchronized boolean take(String group, EndorserAnswer answer) {
         if (!answer.isSuccess()) {
-            details.add(endorser.node().detail(answer.message()));
+            details.add(answer.detail());
             return false;
         }
         ByteString other = answer.response().getPayload();
@@ -105,10 +107,10 @@ final class EndorsementRound {
         if (!other.equals(result)) {
             log.warn(
                     "{} of {} has another result than the first endorser; they differ in: {}",
-                    endorser.node().name(),
-                    endorser.node().organisation(),
+                    answer.endorser().name(),
+                    answer.endorser().organisation(),
                     ResultDifference.between(result, other));
-            details.add(endorser.node().detail("ProposalResponsePayloads do not match"));
+            details.add(answer.endorser().detail("ProposalResponsePayloads do not match"));
             return false;
         }
         collected.get(group).add(answer.response().getEndorsement());
@@ -139,7 +141,7 @@ final class EndorsementRound {
     }
 
     private synchronized RuntimeException failure() {
-        return Refusals.of(
+        return GatewayErrors.of(
                 Code.ABORTED,
                 "failed to collect enough transaction endorsements, see attached details for more info",
                 details);

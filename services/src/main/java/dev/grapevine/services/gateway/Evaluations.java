@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import io.grpc.Context;
 import io.grpc.Status.Code;
@@ -22,16 +23,16 @@ import org.hyperledger.fabric.protos.peer.Response;
 
 /** Has one peer run a chaincode for a client that only wants the result. */
 record Evaluations(
-        ProposalGate gate, EndorserDirectory directory, ProposalCalls calls, OwnChaincodes own, Executor executor) {
+        ProposalGate gate, EndorserDirectory directory, ProposalCalls calls, LocalEndorser own, Executor executor) {
     CompletableFuture<EvaluateResponse> evaluate(EvaluateRequest request) {
         Proposed proposed = gate.read(request.getProposedTransaction(), Code.UNAVAILABLE);
         Set<String> targets = Set.copyOf(request.getTargetOrganizationsList());
-        if (own.have(proposed.proposal().channel(), proposed.chaincode())
+        if (own.runs(proposed.channel().id(), proposed.chaincode())
                 && (targets.isEmpty() || targets.contains(own.organisation().name()))) {
-            return own.ask(proposed.signed()).thenApply(answer -> result(own.node(), answer, new ArrayList<>()));
+            return own.ask(proposed.proposal()).thenApply(answer -> result(answer, new ArrayList<>()));
         }
         ProposalGate.refusal(proposed).ifPresent(why -> {
-            throw Refusals.of(
+            throw GatewayErrors.of(
                     Code.FAILED_PRECONDITION,
                     "evaluate call to endorser returned error: " + why,
                     List.of(own.node().detail(why)));
@@ -43,22 +44,22 @@ record Evaluations(
     }
 
     /** Own organisation first, then the others, in either the highest first. Transient data goes to nobody who is not named. */
-    private List<RemoteNode> choose(List<RemoteEndorser> all, Proposed proposed, Set<String> targets) {
+    private List<VisiblePeer> choose(List<VisiblePeer> all, Proposed proposed, Set<String> targets) {
         boolean ownOnly = targets.isEmpty() && proposed.proposal().hasTransientData();
-        List<RemoteNode> ours = new ArrayList<>();
-        List<RemoteNode> others = new ArrayList<>();
-        for (RemoteEndorser endorser : all) {
-            MspId organisation = endorser.node().organisation();
+        List<VisiblePeer> ours = new ArrayList<>();
+        List<VisiblePeer> others = new ArrayList<>();
+        for (VisiblePeer endorser : all) {
+            MspId organisation = endorser.organisation();
             if (endorser.runs(proposed.chaincode()) && (targets.isEmpty() || targets.contains(organisation.name()))) {
-                (organisation.equals(own.organisation()) ? ours : others).add(endorser.node());
+                (organisation.equals(own.organisation()) ? ours : others).add(endorser);
             }
         }
-        List<RemoteNode> chosen = new ArrayList<>(ours);
+        List<VisiblePeer> chosen = new ArrayList<>(ours);
         if (!ownOnly) {
             chosen.addAll(others);
         }
         if (chosen.isEmpty()) {
-            throw Refusals.of(
+            throw GatewayErrors.of(
                     Code.FAILED_PRECONDITION,
                     (ownOnly
                                     ? "no endorsers found in the gateway's organization; retry specifying target"
@@ -71,21 +72,20 @@ record Evaluations(
     }
 
     private CompletableFuture<EvaluateResponse> ask(
-            List<RemoteNode> endorsers, int next, Proposed proposed, List<ErrorDetail> details) {
-        RemoteNode endorser = endorsers.get(next);
-        return calls.ask(endorser, proposed).thenCompose(answer -> {
+            List<VisiblePeer> endorsers, int next, Proposed proposed, List<ErrorDetail> details) {
+        return calls.ask(endorsers.get(next), proposed).thenCompose(answer -> {
             if (answer.isFinal() || next + 1 == endorsers.size()) {
-                return CompletableFuture.completedFuture(result(endorser, answer, details));
+                return CompletableFuture.completedFuture(result(answer, details));
             }
-            details.add(endorser.detail(answer.message()));
+            details.add(answer.detail());
             return ask(endorsers, next + 1, proposed, details);
         });
     }
 
-    private static EvaluateResponse result(RemoteNode endorser, EndorserAnswer answer, List<ErrorDetail> before) {
+    private static EvaluateResponse result(EndorserAnswer answer, List<ErrorDetail> before) {
         if (!answer.isSuccess()) {
-            before.add(endorser.detail(answer.message()));
-            throw Refusals.of(
+            before.add(answer.detail());
+            throw GatewayErrors.of(
                     answer.code(),
                     answer.isFinal()
                             ? "evaluate call to endorser returned error: " + answer.message()
@@ -98,7 +98,7 @@ record Evaluations(
                 .build();
     }
 
-    /** The result that was endorsed; what stands beside it need not be the same. */
+    /** The result inside the endorsed payload; the response beside the payload may differ from it. */
     private static ByteString payload(ProposalResponse response) {
         if (response.getPayload().isEmpty()) {
             return response.getResponse().getPayload();

@@ -9,7 +9,7 @@ import org.hyperledger.fabric.protos.gateway.ChaincodeEventsResponse;
 /** The events of a chaincode in one block after the other, those of valid transactions only. For one thread at a time. */
 final class EventSelection {
     private final String chaincode;
-    /** The transaction up to which a client has seen all; empty when that is behind us. */
+    /** The transaction up to which a client has seen all; empty once that transaction has passed. */
     private String after;
 
     /** @param after id of the last transaction whose events are not wanted; empty to begin at once */

@@ -69,12 +69,12 @@ final class EventStream implements Flow.Subscriber<CommittedBlock> {
         try {
             events = selection.of(block);
         } catch (IllegalStateException undecided) {
-            end(Refusals.of(undecided));
+            end(GatewayErrors.of(undecided));
             return;
         }
         if (events.getEventsCount() > 0) {
             if (!reader.mayStay()) {
-                end(Refusals.of(Code.PERMISSION_DENIED, "the client may no longer read the channel's events"));
+                end(GatewayErrors.of(Code.PERMISSION_DENIED, "the client may no longer read the channel's events"));
                 return;
             }
             client.onNext(events);
@@ -89,11 +89,11 @@ final class EventStream implements Flow.Subscriber<CommittedBlock> {
 
     @Override
     public void onError(Throwable failure) {
-        client.onError(Refusals.of(failure));
+        client.onError(GatewayErrors.of(failure));
     }
 
     @Override
     public void onComplete() {
-        client.onError(Refusals.of(Code.UNAVAILABLE, "this peer stops, or has left the channel"));
+        client.onError(GatewayErrors.of(Code.UNAVAILABLE, "this peer stops, or has left the channel"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
@@ -12,36 +13,33 @@ import org.hyperledger.fabric.protos.peer.ProposalResponse;
 /**
  * The endorsement that shows what a transaction touches, and so whose endorsements it needs.
  *
- * @param endorser who gave it
+ * @param endorser the peer that gave the endorsement
  */
-record FirstEndorsement(RemoteEndorser endorser, ProposalResponse response) {
+record FirstEndorsement(VisiblePeer endorser, ProposalResponse response) {
     /** Asks one endorser after the other until one succeeds. */
     static CompletableFuture<FirstEndorsement> ask(
-            ProposalCalls calls, Proposed proposed, List<RemoteEndorser> endorsers) {
+            ProposalCalls calls, Proposed proposed, List<VisiblePeer> endorsers) {
         return ask(calls, proposed, endorsers, 0, new ArrayList<>());
     }
 
     private static CompletableFuture<FirstEndorsement> ask(
-            ProposalCalls calls,
-            Proposed proposed,
-            List<RemoteEndorser> endorsers,
-            int next,
-            List<ErrorDetail> details) {
+            ProposalCalls calls, Proposed proposed, List<VisiblePeer> endorsers, int next, List<ErrorDetail> details) {
         if (next == endorsers.size()) {
             throw failure(details);
         }
-        RemoteEndorser endorser = endorsers.get(next);
-        return calls.ask(endorser.node(), proposed).thenCompose(answer -> {
+        VisiblePeer endorser = endorsers.get(next);
+        return calls.ask(endorser, proposed).thenCompose(answer -> {
             if (answer.isSuccess()) {
                 return CompletableFuture.completedFuture(new FirstEndorsement(endorser, answer.response()));
             }
-            details.add(endorser.node().detail(answer.message()));
+            details.add(answer.detail());
             return ask(calls, proposed, endorsers, next + 1, details);
         });
     }
 
     static RuntimeException failure(List<ErrorDetail> details) {
-        return Refusals.of(Code.ABORTED, "failed to endorse transaction, see attached details for more info", details);
+        return GatewayErrors.of(
+                Code.ABORTED, "failed to endorse transaction, see attached details for more info", details);
     }
 
     /** The chaincodes and collections that the transaction touches; if the endorser does not say, no more than the chaincode itself. */

@@ -22,7 +22,7 @@ import org.hyperledger.fabric.protos.gateway.SubmitResponse;
 /** The methods of {@code gateway.Gateway}: each call goes to the class that knows how, and ends with the client. */
 public final class GatewayService extends GatewayGrpc.GatewayImplBase {
     private final Evaluations evaluations;
-    private final Endorsing endorsing;
+    private final Endorsements endorsing;
     private final Submissions submissions;
     private final CommitStatuses statuses;
     private final ChaincodeEvents events;
@@ -30,14 +30,14 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
     /** @param overrides of the addresses of ordering nodes */
     public GatewayService(GatewayPorts ports, GatewayTimeouts timeouts, List<AddressOverride> overrides) {
         RecentFailures failures = new RecentFailures();
-        RemoteCalls calls = new RemoteCalls(ports.connections(), failures, ComingAnswers.ofProcess());
+        RemoteCalls calls = new RemoteCalls(ports.connections(), failures, IncomingAnswers.ofProcess());
         ProposalGate gate = new ProposalGate(ports.channels());
-        OwnChaincodes own = new OwnChaincodes(ports.endorser(), ports.self());
+        LocalEndorser own = LocalEndorser.of(ports.endorser(), ports.address());
         ProposalCalls proposals = new ProposalCalls(calls, own, timeouts.endorsement(), ports.executor());
         EndorserDirectory directory = new EndorserDirectory(ports.peers(), own, failures);
         this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());
-        KeptPlans plans = new KeptPlans(ports.plans(), ports.clock());
-        this.endorsing = new Endorsing(gate, directory, plans, proposals, ports.self(), ports.executor());
+        PlanCache plans = new PlanCache(ports.planner(), ports.clock());
+        this.endorsing = new Endorsements(gate, directory, plans, proposals, own.node(), ports.executor());
         this.submissions = new Submissions(
                 ports.channels(), new Ordering(new Broadcast(calls, timeouts.broadcast()), failures), overrides);
         this.statuses = new CommitStatuses(ports.channels());
@@ -79,7 +79,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         try {
             answer = begin.get();
         } catch (RuntimeException failure) {
-            client.onError(Refusals.of(failure));
+            client.onError(GatewayErrors.of(failure));
             return;
         }
         ((ServerCallStreamObserver<A>) client).setOnCancelHandler(() -> answer.cancel(false));
@@ -88,7 +88,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
                 client.onNext(value);
                 client.onCompleted();
             } else {
-                client.onError(Refusals.of(failure));
+                client.onError(GatewayErrors.of(failure));
             }
         });
     }

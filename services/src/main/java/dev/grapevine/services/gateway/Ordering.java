@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
@@ -17,28 +16,28 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
 
     CompletableFuture<SubmitResponse> order(OrderingService service, Envelope transaction) {
         if (service.nodes().isEmpty()) {
-            throw Refusals.of(Code.UNAVAILABLE, "no orderer nodes available");
+            throw GatewayErrors.of(Code.UNAVAILABLE, "no orderer nodes available");
         }
         if (service.needsQuorum()) {
             return new Quorum(service).ask(transaction);
         }
         List<RemoteNode> nodes = new ArrayList<>(service.nodes());
         Collections.shuffle(nodes);
-        return ask(failures.last(nodes, Function.identity()), 0, transaction, new ArrayList<>());
+        return ask(failures.last(nodes, RemoteNode::address), 0, transaction, new ArrayList<>());
     }
 
     /** Asks one node, and the next one if that cannot take it. */
     private CompletableFuture<SubmitResponse> ask(
             List<RemoteNode> nodes, int next, Envelope transaction, List<ErrorDetail> details) {
         if (next == nodes.size()) {
-            throw Refusals.of(Code.UNAVAILABLE, "no orderers could successfully process transaction", details);
+            throw GatewayErrors.of(Code.UNAVAILABLE, "no orderers could successfully process transaction", details);
         }
         return broadcast.send(nodes.get(next), transaction).thenCompose(outcome -> {
             if (outcome.accepted()) {
                 return CompletableFuture.completedFuture(ACCEPTED);
             }
             if (outcome.refused()) {
-                throw Refusals.of(Code.ABORTED, outcome.detail().getMessage());
+                throw GatewayErrors.of(Code.ABORTED, outcome.detail().getMessage());
             }
             details.add(outcome.detail());
             return ask(nodes, next + 1, transaction, details);
@@ -74,7 +73,7 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
             if (accepted == service.quorum()) {
                 answer.complete(ACCEPTED);
             } else if (details.size() > service.nodes().size() - service.quorum()) {
-                answer.completeExceptionally(Refusals.of(
+                answer.completeExceptionally(GatewayErrors.of(
                         Code.UNAVAILABLE,
                         "insufficient number of orderers could successfully process transaction to satisfy quorum"
                                 + " requirement",

@@ -1,6 +1,6 @@
 package dev.grapevine.services.gateway;
 
-import dev.grapevine.services.endorser.Proposal;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
@@ -12,19 +12,19 @@ import org.hyperledger.fabric.protos.peer.TransactionAction;
 final class PreparedTransaction {
     private PreparedTransaction() {}
 
-    static Envelope of(Proposal proposal, ChaincodeEndorsedAction action) {
+    static Envelope of(UnpackedProposal proposal, ChaincodeEndorsedAction action) {
         ChaincodeActionPayload payload = ChaincodeActionPayload.newBuilder()
                 .setChaincodeProposalPayload(proposal.payload())
                 .setAction(action)
                 .build();
         Transaction transaction = Transaction.newBuilder()
                 .addActions(TransactionAction.newBuilder()
-                        .setHeader(proposal.header().getSignatureHeader())
+                        .setHeader(proposal.headers().getSignatureHeader())
                         .setPayload(payload.toByteString()))
                 .build();
         return Envelope.newBuilder()
                 .setPayload(Payload.newBuilder()
-                        .setHeader(proposal.header())
+                        .setHeader(proposal.headers())
                         .setData(transaction.toByteString())
                         .build()
                         .toByteString())

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The nodes that were asked last in vain. One that hangs costs a call its whole patience, so others are asked before it for a while. Safe
+ * The nodes whose last call has failed. A node that hangs costs a call its whole timeout, so other nodes are asked first for a while. Safe
  * from any thread.
  */
 final class RecentFailures {
@@ -19,7 +19,7 @@ final class RecentFailures {
 
     private final Map<String, Long> times = new ConcurrentHashMap<>();
 
-    /** @param why for the log, which hears of it once */
+    /** @param why for the log, which names each failure once */
     void note(RemoteNode node, String why) {
         long now = System.nanoTime();
         times.values().removeIf(time -> now - time > MEMORY);
@@ -32,15 +32,15 @@ final class RecentFailures {
         times.remove(node.address());
     }
 
-    private boolean has(RemoteNode node) {
-        Long time = times.get(node.address());
+    private boolean has(String address) {
+        Long time = times.get(address);
         return time != null && System.nanoTime() - time <= MEMORY;
     }
 
-    /** The same in the same order, but for those whose node has failed, which come last. */
-    <T> List<T> last(List<T> all, Function<T, RemoteNode> node) {
+    /** Moves the nodes that have failed to the end, and keeps the order otherwise. */
+    <T> List<T> last(List<T> all, Function<T, String> address) {
         return all.stream()
-                .sorted(Comparator.comparing(each -> has(node.apply(each))))
+                .sorted(Comparator.comparing(each -> has(address.apply(each))))
                 .toList();
     }
 }

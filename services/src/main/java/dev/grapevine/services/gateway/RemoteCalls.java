@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Asks another node one thing: sends one request and takes one answer, whether its method has streams or not. */
-record RemoteCalls(Connections connections, RecentFailures failures, ComingAnswers coming) {
+record RemoteCalls(Connections connections, RecentFailures failures, IncomingAnswers coming) {
     private static final String TOO_LARGE = "there is no room for its answer";
 
     /**
@@ -42,7 +42,8 @@ record RemoteCalls(Connections connections, RecentFailures failures, ComingAnswe
         try {
             channel = connections.to(node);
         } catch (IllegalArgumentException useless) {
-            answer.completeExceptionally(Refusals.of(Status.Code.UNAVAILABLE, String.valueOf(useless.getMessage())));
+            answer.completeExceptionally(
+                    GatewayErrors.of(Status.Code.UNAVAILABLE, String.valueOf(useless.getMessage())));
             return;
         }
         AtomicReference<ClientCall<Q, A>> begun = new AtomicReference<>();
@@ -78,7 +79,7 @@ record RemoteCalls(Connections connections, RecentFailures failures, ComingAnswe
                         } else {
                             answer.completeExceptionally(
                                     status.isOk()
-                                            ? Refusals.of(
+                                            ? GatewayErrors.of(
                                                     Status.Code.UNAVAILABLE, "it ended the call without an answer")
                                             : status.asRuntimeException());
                         }

@@ -1,7 +1,9 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.services.VisiblePeer;
 import java.util.List;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
@@ -17,7 +19,16 @@ record RemoteNode(String address, String name, MspId organisation, List<ByteStri
         tlsRoots = List.copyOf(tlsRoots);
     }
 
-    /** Its answer, or why there is none, for the client. */
+    /** Another peer of a channel, trusted by the TLS authorities of its organisation there. */
+    static RemoteNode of(VisiblePeer peer, ChannelConfig config) {
+        List<ByteString> roots = config.application()
+                .organisation(peer.organisation())
+                .map(its -> its.msp().tlsAuthorityPems())
+                .orElse(List.of());
+        return new RemoteNode(peer.address(), peer.address(), peer.organisation(), roots);
+    }
+
+    /** What the node has answered, or why it has not, for the client. */
     ErrorDetail detail(String message) {
         return ErrorDetail.newBuilder()
                 .setAddress(name)

@@ -14,15 +14,15 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;
 
 /**
- * Notices that an endorser is behind this node. An application that has seen a transaction committed here expects its changes in whatever it
- * asks for next; the endorser may be some milliseconds late. The versions of the keys that a chaincode has read tell.
+ * Notices that an endorser is behind this node. An application that has seen a transaction committed here expects the changes in its next query;
+ * the endorser may be some milliseconds late. The versions of the keys that a chaincode has read tell.
  */
 final class StaleReads {
     /** Keys that are looked up for one answer. */
     private static final int MOST = 1000;
 
     private final ChannelState state;
-    /** That of the state when the client asked; later changes are nothing that it could expect. */
+    /** The height of the state when the client asked; the client cannot expect later changes. */
     private final long height;
 
     /** To be made when the client asks. */

@@ -3,6 +3,8 @@ package dev.grapevine.services.gateway;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
 import dev.grapevine.state.deliver.AddressOverride;
 import io.grpc.Status.Code;
 import java.util.List;
@@ -19,23 +21,23 @@ import org.hyperledger.fabric.protos.gateway.SubmitResponse;
  *
  * @param overrides of the addresses of ordering nodes
  */
-record Submissions(GatewayChannel.Source channels, Ordering ordering, List<AddressOverride> overrides) {
+record Submissions(ServedChannels channels, Ordering ordering, List<AddressOverride> overrides) {
     private static final String RESOURCE = "gateway/Submit";
 
     /** Done when the ordering service has accepted the transaction. Whether it is valid shows when it is committed. */
     CompletableFuture<SubmitResponse> submit(SubmitRequest request) {
         if (!request.hasPreparedTransaction()) {
-            throw Refusals.of(Code.INVALID_ARGUMENT, "a prepared transaction is required");
+            throw GatewayErrors.of(Code.INVALID_ARGUMENT, "a prepared transaction is required");
         }
         Envelope transaction = request.getPreparedTransaction();
         if (transaction.getSignature().isEmpty()) {
-            throw Refusals.of(Code.INVALID_ARGUMENT, "prepared transaction must be signed");
+            throw GatewayErrors.of(Code.INVALID_ARGUMENT, "prepared transaction must be signed");
         }
-        GatewayChannel channel = channels.find(request.getChannelId(), RESOURCE)
-                .orElseThrow(() -> Refusals.of(
+        ServedChannel channel = channels.find(request.getChannelId())
+                .orElseThrow(() -> GatewayErrors.of(
                         Code.FAILED_PRECONDITION, "this peer is not in a channel '" + request.getChannelId() + "'"));
-        channel.readers().authorise(signed(transaction, request.getChannelId())).ifPresent(refusal -> {
-            throw Refusals.of(
+        channel.authorise(RESOURCE, signed(transaction, request.getChannelId())).ifPresent(refusal -> {
+            throw GatewayErrors.of(
                     Code.ABORTED, "the transaction's creator may not write to the channel: " + refusal.detail());
         });
         return ordering.order(OrderingService.of(channel.config(), overrides), transaction);
@@ -48,7 +50,7 @@ record Submissions(GatewayChannel.Source channels, Ordering ordering, List<Addre
             ChannelHeader header =
                     BoundedParser.parse(payload.getHeader().getChannelHeader(), ChannelHeader.getDefaultInstance());
             if (!header.getChannelId().equals(channel)) {
-                throw Refusals.of(
+                throw GatewayErrors.of(
                         Code.INVALID_ARGUMENT,
                         "the transaction is for channel '" + header.getChannelId() + "', the request for '" + channel
                                 + "'");
@@ -57,7 +59,7 @@ record Submissions(GatewayChannel.Source channels, Ordering ordering, List<Addre
                     BoundedParser.parse(payload.getHeader().getSignatureHeader(), SignatureHeader.getDefaultInstance());
             return new SignedData(signature.getCreator(), transaction.getPayload(), transaction.getSignature());
         } catch (InvalidProtocolBufferException e) {
-            throw Refusals.of(Code.INVALID_ARGUMENT, "the prepared transaction does not parse: " + e.getMessage());
+            throw GatewayErrors.of(Code.INVALID_ARGUMENT, "the prepared transaction does not parse: " + e.getMessage());
         }
     }
 }

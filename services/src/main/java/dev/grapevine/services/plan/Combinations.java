@@ -15,10 +15,10 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The combinations of groups that satisfy policies: all of them, while there are few. Of more, some are chosen, the smallest in any case.
- * The same policies and groups always give the same ones.
+ * The combinations of groups that satisfy policies: all combinations, as long as there are few. Of more, some are chosen, the smallest in any case.
+ * The same policies and groups always give the same combinations.
  */
-record Combinations(Groups groups, Effort effort) {
+record Combinations(Groups groups, SearchBudget budget) {
     /** Fabric goes up to 10,000 for each rule. A majority of eleven organisations has 462. */
     static final int LIMIT = 500;
 
@@ -27,7 +27,7 @@ record Combinations(Groups groups, Effort effort) {
 
     private static final Comparator<Layout> FEWEST = Comparator.comparingInt(Layout::size);
 
-    /** Those that satisfy all policies, the smallest first; one endorsement can count for several policies. */
+    /** The combinations that satisfy all policies, the smallest first; one endorsement can count for several policies. */
     List<Layout> of(List<? extends Policy> policies) {
         Set<List<Layout>> each = new LinkedHashSet<>();
         policies.forEach(policy -> each.add(of(policy.demand())));
@@ -37,7 +37,8 @@ record Combinations(Groups groups, Effort effort) {
     }
 
     /**
-     * Whether there are enough different peers, and a validating peer would be content with them. It lets each rule take what it can, so an
+     * Whether there are enough different peers, and a validating peer would be content with them. Fabric's evaluation lets each rule take all
+     * endorsements that fit, so an
      * endorsement that "A or B" does not need is lost to the "A" beside it.
      */
     private boolean holds(Layout layout, List<? extends Policy> policies) {
@@ -53,7 +54,7 @@ record Combinations(Groups groups, Effort effort) {
         Set<Layout> merged = new LinkedHashSet<>();
         for (Layout one : few(some, share)) {
             for (Layout other : fewOthers) {
-                effort.spend((long) (one.size() + 1) * (other.size() + 1));
+                budget.spend((long) (one.size() + 1) * (other.size() + 1));
                 merged.add(one.merge(other, groups));
             }
         }
@@ -93,12 +94,12 @@ record Combinations(Groups groups, Effort effort) {
         return smallest(search.found);
     }
 
-    /** Removes those that ask for more than another one does. */
+    /** Removes the combinations that ask for more than another combination does. */
     private List<Layout> smallest(Set<Layout> layouts) {
         List<Layout> sorted = few(layouts, LIMIT);
         List<Layout> smallest = new ArrayList<>();
         for (Layout layout : sorted) {
-            effort.spend(smallest.size());
+            budget.spend(smallest.size());
             if (smallest.stream().noneMatch(other -> asksForMore(layout, other))) {
                 smallest.add(layout);
             }
@@ -106,12 +107,12 @@ record Combinations(Groups groups, Effort effort) {
         return smallest;
     }
 
-    /** Of two different ones with equally many places, one can ask for more only if some groups are parts of others. */
+    /** Of two different combinations of equal size, one can ask for more only if some groups are parts of others. */
     private boolean asksForMore(Layout layout, Layout other) {
         if (layout.size() == other.size() && !groups.areNested()) {
             return false;
         }
-        effort.spend(layout.size());
+        budget.spend(layout.size());
         return layout.implies(other, groups);
     }
 
@@ -149,7 +150,7 @@ record Combinations(Groups groups, Effort effort) {
                 return found.size() <= LIMIT;
             }
             for (int part = from; part <= parts.size() - needed; part++) {
-                // Whatever an equal part gives has been found with the one before.
+                // An equal sub-policy gives the combinations that its predecessor has given already.
                 boolean repeated = part > from && parts.get(part).equals(parts.get(part - 1));
                 if (!repeated && !allWith(part, needed, begun)) {
                     return false;
@@ -161,7 +162,7 @@ record Combinations(Groups groups, Effort effort) {
         private boolean allWith(int part, int needed, Layout begun) {
             for (Layout next : parts.get(part)) {
                 visits++;
-                effort.spend(begun.size() + next.size());
+                budget.spend(begun.size() + next.size());
                 Layout together = begun.and(next);
                 if (visits > MAX_VISITS || (groups.mayFill(together) && !all(part + 1, needed - 1, together))) {
                     return false;
@@ -181,7 +182,7 @@ record Combinations(Groups groups, Effort effort) {
                 int missing = needed;
                 for (int part = 0; part < shuffled.size() && missing > 0; part++) {
                     List<Layout> choice = shuffled.get(part);
-                    effort.spend(begun.size() + 1);
+                    budget.spend(begun.size() + 1);
                     Layout together = begun.and(choice.get(round == 0 ? 0 : random.nextInt(choice.size())));
                     if (groups.mayFill(together)) {
                         begun = together;

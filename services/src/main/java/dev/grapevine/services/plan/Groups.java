@@ -27,27 +27,27 @@ final class Groups {
     private static final int LOOK_UP = 5;
 
     private final List<? extends Signatory> peers;
-    private final Effort effort;
+    private final SearchBudget budget;
     private final Map<MSPPrincipal, Integer> ofPrincipals = new HashMap<>();
     private final List<BitSet> members = new ArrayList<>();
-    /** By group, those that are parts of it. */
+    /** For each group, the groups that are its subsets. */
     private final List<BitSet> parts = new ArrayList<>();
 
     private boolean nested;
 
-    Groups(List<? extends Signatory> peers, Effort effort) {
+    Groups(List<? extends Signatory> peers, SearchBudget budget) {
         this.peers = peers;
-        this.effort = effort;
+        this.budget = budget;
     }
 
-    /** The number of the group with those who satisfy a principal. */
+    /** The number of the group of the peers that satisfy a principal. */
     int of(MSPPrincipal principal) {
         return ofPrincipals.computeIfAbsent(principal, this::evaluate);
     }
 
     private int evaluate(MSPPrincipal principal) {
         int size = principal.getSerializedSize();
-        effort.spend((long) peers.size() * (size > WITHOUT_CERTIFICATE ? size * STEPS_FOR_A_BYTE : EVALUATION));
+        budget.spend((long) peers.size() * (size > WITHOUT_CERTIFICATE ? size * STEPS_FOR_A_BYTE : EVALUATION));
         BitSet satisfying = new BitSet(peers.size());
         for (int peer = 0; peer < peers.size(); peer++) {
             satisfying.set(peer, peers.get(peer).satisfies(principal));
@@ -64,7 +64,7 @@ final class Groups {
 
     private int add(BitSet group) {
         int number = members.size();
-        effort.spend((long) number * peers.size());
+        budget.spend((long) number * peers.size());
         members.add(group);
         parts.add(new BitSet());
         for (int other = 0; other <= number; other++) {
@@ -119,10 +119,10 @@ final class Groups {
     /**
      * Different peers that make up a combination, in its order.
      *
-     * @return fewer than it asks for, if there are no more
+     * @return fewer peers than the combination asks for, if there are no more
      */
     List<Signatory> fill(Layout layout) {
-        effort.spend((long) layout.size() * peers.size());
+        budget.spend((long) layout.size() * peers.size());
         int[] places = Matching.best(
                 layout.size(),
                 peers.size(),
@@ -137,7 +137,7 @@ final class Groups {
 
     private Signatory signatory(int peer) {
         return principal -> {
-            effort.spend(LOOK_UP);
+            budget.spend(LOOK_UP);
             int group = of(principal);
             return group != NONE && members.get(group).get(peer);
         };

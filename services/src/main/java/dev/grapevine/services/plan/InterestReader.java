@@ -12,8 +12,10 @@ import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
@@ -23,15 +25,15 @@ import org.hyperledger.fabric.protos.peer.ChaincodeCall;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 
 /**
- * Finds out what the calls of a transaction require, as Fabric's service discovery does. It pays no attention to {@code no_public_writes}:
- * a call that names collections needs only their policies, any other that of the chaincode.
+ * Finds out what the calls of a transaction require, as Fabric's service discovery does. Like Fabric, it pays no attention to {@code no_public_writes}:
+ * a call that names collections needs only their policies, any other call the chaincode's policy.
  */
 final class InterestReader {
     /** Chaincodes and collections in one interest. */
     private static final int MAX_NAMES = 1_000;
 
     private final ChannelConfig config;
-    private final Set<Endorser.Installed> chaincodes = new LinkedHashSet<>();
+    private final Map<String, String> chaincodes = new HashMap<>();
     private final List<List<MSPPrincipal>> readers = new ArrayList<>();
     /** Each a serialised protos.ApplicationPolicy. */
     private final Set<ByteString> policies = new LinkedHashSet<>();
@@ -41,7 +43,10 @@ final class InterestReader {
     }
 
     /** The requirements of a transaction under the configuration in force. */
-    static Verdict<Requirements> read(ChaincodeInterest interest, EndorsedChannel channel) {
+    static Verdict<Requirements> read(ChaincodeInterest interest, ChannelConfig config, Definitions definitions) {
+        if (interest.getChaincodesCount() == 0) {
+            return Verdict.rejected("no-chaincode", "chaincode interest must contain at least one chaincode");
+        }
         int names = interest.getChaincodesCount()
                 + interest.getChaincodesList().stream()
                         .mapToInt(ChaincodeCall::getCollectionNamesCount)
@@ -49,17 +54,16 @@ final class InterestReader {
         if (names > MAX_NAMES) {
             return Verdict.rejected("too-many-chaincodes", names + " chaincodes and collections; at most " + MAX_NAMES);
         }
-        InterestReader reader = new InterestReader(channel.configuration());
-        Optional<Rejection> fault = channel.ofDefinitions(definitions -> interest.getChaincodesList().stream()
+        InterestReader reader = new InterestReader(config);
+        Optional<Rejection> fault = interest.getChaincodesList().stream()
                 .flatMap(call -> reader.add(call, definitions).stream())
-                .findFirst());
+                .findFirst();
         if (fault.isPresent()) {
             return Verdict.rejected(fault.get());
         }
         interest.getChaincodesList().forEach(reader::addKeyPolicies);
         return reader.compile()
-                .map(policies ->
-                        new Requirements(Set.copyOf(reader.chaincodes), List.copyOf(reader.readers), policies));
+                .map(policies -> new Requirements(reader.chaincodes, List.copyOf(reader.readers), policies));
     }
 
     private Optional<Rejection> add(ChaincodeCall call, Definitions definitions) {
@@ -69,7 +73,7 @@ final class InterestReader {
                     "unknown-chaincode",
                     "No metadata was found for chaincode " + call.getName() + " in channel " + config.channel());
         }
-        chaincodes.add(new Endorser.Installed(call.getName(), definition.get().version()));
+        chaincodes.put(call.getName(), definition.get().version());
         ByteString own = definition.get().policy();
         Set<ByteString> needed = new LinkedHashSet<>();
         for (String name : call.getCollectionNamesList()) {

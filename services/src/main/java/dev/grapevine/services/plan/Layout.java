@@ -27,7 +27,7 @@ final class Layout {
         return groups[index];
     }
 
-    /** Both together, each with peers of its own. */
+    /** Both layouts together, each with peers of its own. */
     Layout and(Layout other) {
         int[] together = Arrays.copyOf(groups, groups.length + other.groups.length);
         System.arraycopy(other.groups, 0, together, groups.length, other.groups.length);
@@ -60,7 +60,7 @@ final class Layout {
         return new Layout(merged).and(rest);
     }
 
-    /** Whether whoever satisfies this one satisfies the other as well. */
+    /** Whether peers that satisfy this layout satisfy the other layout as well. */
     boolean implies(Layout other, Groups all) {
         return other.size() <= size()
                 && Matching.isComplete(

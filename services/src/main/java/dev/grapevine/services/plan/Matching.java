@@ -6,7 +6,7 @@ import java.util.Arrays;
 final class Matching {
     private static final int NONE = -1;
 
-    /** Whether a thing of the one kind goes with one of the other. */
+    /** Whether an element of the left side may be matched with an element of the right side. */
     @FunctionalInterface
     interface Fit {
         boolean test(int left, int right);

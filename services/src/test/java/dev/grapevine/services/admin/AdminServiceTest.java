@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cluster.admin.AdminGate;
 import dev.grapevine.cluster.admin.MemberAdmin;
-import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.admin.AdminGrpc;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.ChallengeRequest;
@@ -17,38 +16,38 @@ import dev.grapevine.proto.admin.LeaveChannel;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.services.Loopback;
-import dev.grapevine.services.MemoryChain;
-import dev.grapevine.services.MemoryChannels;
-import dev.grapevine.services.TestBlocks;
-import dev.grapevine.services.discovery.DiscoveryService;
+import dev.grapevine.services.RecordedLedger;
+import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.state.CatchUpProgress;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.hyperledger.fabric.protos.discovery.Peer;
-import org.hyperledger.fabric.protos.discovery.PeerMembershipResult;
-import org.hyperledger.fabric.protos.discovery.Peers;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class AdminServiceTest {
     private static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
     private static final ByteString TLS_HASH = ByteString.copyFromUtf8("hash of the client's certificate");
     private static final ByteString NODE_HASH = ByteString.copyFromUtf8("hash of the node's certificate");
 
-    private final MemoryChain chain = new MemoryChain("lab", TestBlocks.block(0));
-    private final MemoryChannels channels = new MemoryChannels(chain);
+    @AutoClose
+    private RecordedLedger ledger;
+
     private Instant now = NOW;
     private Loopback loopback;
 
     @BeforeEach
-    void connect() throws IOException {
+    void connect(@TempDir Path folder) throws IOException {
+        ledger = new RecordedLedger(folder);
         loopback = start(NODE_HASH);
     }
 
@@ -56,9 +55,10 @@ class AdminServiceTest {
     private Loopback start(ByteString certificateHash) throws IOException {
         InstantSource clock = () -> now;
         return new Loopback(new AdminService(
-                channels,
-                channels,
-                new OnePeer(ByteString.copyFromUtf8("peer")),
+                ledger.channels,
+                ledger.peer,
+                ledger.peer,
+                ledger.peer,
                 new MemberAdmin.Uses(this::use, (wanted, client) -> client.onCompleted()),
                 new AdminGate.Binding(true, certificateHash),
                 clock.withZone(ZoneOffset.UTC),
@@ -81,7 +81,7 @@ class AdminServiceTest {
     void anAdministratorHasTheNodeLeaveAChannel() {
         send(request -> request);
 
-        assertThat(channels.names()).isEmpty();
+        assertThat(ledger.peer.joined).isEmpty();
     }
 
     @Test
@@ -132,7 +132,7 @@ class AdminServiceTest {
         SignedAdminRequest kept = request(each -> each);
         now = NOW.plusSeconds(60).plusMillis(1);
         assertRefused(kept, "PERMISSION_DENIED: stale-request");
-        assertThat(channels.names()).hasSize(1);
+        assertThat(ledger.peer.joined).hasSize(1);
     }
 
     @Test
@@ -166,55 +166,39 @@ class AdminServiceTest {
                         .build(),
                 "malformed-request");
         assertRefused(request(AdminRequest.Builder::clearLeaveChannel), "INVALID_ARGUMENT");
-        assertThat(channels.names()).hasSize(1);
+        assertThat(ledger.peer.joined).hasSize(1);
     }
 
     @Test
     void aReaderIsToldHowFarTheNodeIsAndWhoLeadsAsOftenAsItAsks() {
-        SignedAdminRequest request = statusRequest("reader", "lab");
+        SignedAdminRequest request = statusRequest("reader", RecordedLedger.NAME);
         var unused = status(request);
 
         ChannelStatusResponse status = status(request);
 
         assertThat(status.getHeight()).isEqualTo(1);
         assertThat(status.getMspId()).isEqualTo("Org1MSP");
-        assertThat(status.getLeader()).isEqualTo(MemoryChannels.LEADER.bytes());
+        assertThat(status.getLeader()).isEqualTo(ScriptedPeer.LEADER.bytes());
         assertThat(status.getIsLeader()).isFalse();
         assertThat(status.hasCatchUp()).isFalse();
     }
 
     @Test
     void aPeerIsToldWhetherItIsSeenInTheChannel() {
-        assertThat(status(statusRequest("peer", "lab")).getSeesCaller()).isTrue();
-        ChannelStatusResponse ofOther = status(statusRequest("reader", "lab"));
+        ledger.peer.inChannel.add(ScriptedPeer.visible("peer", new MspId("Org1MSP"), 1));
+
+        assertThat(status(statusRequest("peer", RecordedLedger.NAME)).getSeesCaller())
+                .isTrue();
+        ChannelStatusResponse ofOther = status(statusRequest("reader", RecordedLedger.NAME));
         assertThat(ofOther.hasSeesCaller()).isTrue();
         assertThat(ofOther.getSeesCaller()).isFalse();
     }
 
-    /** The view of a node that sees one peer in each channel. */
-    private record OnePeer(ByteString identity) implements DiscoveryService.Peers {
-        @Override
-        public PeerMembershipResult local() {
-            return PeerMembershipResult.newBuilder()
-                    .putPeersByOrg(
-                            "Org1MSP",
-                            Peers.newBuilder()
-                                    .addPeers(Peer.newBuilder().setIdentity(identity))
-                                    .build())
-                    .build();
-        }
-
-        @Override
-        public PeerMembershipResult ofChannel(ChannelId channel) {
-            return local();
-        }
-    }
-
     @Test
     void aReaderIsToldHowCatchingUpGoes() {
-        channels.catchUp = Optional.of(new CatchUpProgress(1, 2001, 500, 5e6));
+        ledger.peer.catchUp = Optional.of(new CatchUpProgress(1, 2001, 500, 5e6));
 
-        ChannelStatusResponse status = status(statusRequest("reader", "lab"));
+        ChannelStatusResponse status = status(statusRequest("reader", RecordedLedger.NAME));
 
         assertThat(status.getCatchUp().getTarget()).isEqualTo(2001);
         assertThat(status.getCatchUp().getBlocksPerSecond()).isEqualTo(500);
@@ -224,16 +208,15 @@ class AdminServiceTest {
 
     @Test
     void strangersAreNotToldTheStatusNorWhetherAChannelIsHere() {
-        chain.refusal = Optional.of(new Rejection("not-a-reader", "a stranger"));
 
-        assertStatusRefused(statusRequest("stranger", "lab"), "PERMISSION_DENIED: not-a-reader");
+        assertStatusRefused(statusRequest("stranger", RecordedLedger.NAME), "PERMISSION_DENIED: not-a-reader");
         assertStatusRefused(statusRequest("stranger", "other"), "PERMISSION_DENIED: not-MEMBER");
         assertStatusRefused(statusRequest("member", "other"), "NOT_FOUND");
     }
 
     @Test
     void aRequestToLeaveIsNoneForTheStatusAndTheOtherWayRound() {
-        assertRefused(statusRequest("admin", "lab"), "INVALID_ARGUMENT");
+        assertRefused(statusRequest("admin", RecordedLedger.NAME), "INVALID_ARGUMENT");
         assertStatusRefused(request(each -> each.setCreator(ByteString.copyFromUtf8("member"))), "INVALID_ARGUMENT");
     }
 
@@ -274,7 +257,7 @@ class AdminServiceTest {
                         .getChallenge())
                 .setNodeTlsCertHash(NODE_HASH)
                 .setTlsCertHash(TLS_HASH)
-                .setLeaveChannel(LeaveChannel.newBuilder().setChannel("lab"));
+                .setLeaveChannel(LeaveChannel.newBuilder().setChannel(RecordedLedger.NAME));
         return SignedAdminRequest.newBuilder()
                 .setPayload(change.apply(request).build().toByteString())
                 .build();

@@ -4,26 +4,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.services.Loopback;
-import dev.grapevine.services.MemoryChain;
-import dev.grapevine.services.MemoryChannels;
-import dev.grapevine.services.TestBlocks;
+import dev.grapevine.services.RecordedLedger;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.peer.SignedSnapshotRequest;
 import org.hyperledger.fabric.protos.peer.SnapshotGrpc;
 import org.hyperledger.fabric.protos.peer.SnapshotRequest;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Requests that are refused, with the words of a Go peer. */
 class SnapshotServiceTest {
-    private final MemoryChannels channels = new MemoryChannels(new MemoryChain("lab", TestBlocks.block(0)));
+    @AutoClose
+    private RecordedLedger ledger;
+
     private Loopback loopback;
 
     @BeforeEach
-    void connect() throws IOException {
-        loopback = new Loopback(new SnapshotService(channels, channels));
+    void connect(@TempDir Path folder) throws IOException {
+        ledger = RecordedLedger.withoutState(folder);
+        loopback = new Loopback(new SnapshotService(ledger.channels, ledger.peer));
     }
 
     @AfterEach
@@ -33,15 +37,15 @@ class SnapshotServiceTest {
 
     @Test
     void onlyAdministratorsAskForSnapshots() {
-        assertRefused("member", "lab", "policy [Admins]");
-        assertRefused("", "lab", "missing signature header");
+        assertRefused("member", RecordedLedger.NAME, "policy [Admins]");
+        assertRefused("", RecordedLedger.NAME, "missing signature header");
     }
 
     @Test
     void aRequestNamesAChannelWhoseStateIsHere() {
         assertRefused("admin", "", "missing channel ID");
         assertRefused("admin", "other", "cannot find ledger for channel other");
-        assertRefused("admin", "lab", "nobody keeps a state of lab");
+        assertRefused("admin", RecordedLedger.NAME, "this peer does not validate transactions");
     }
 
     private void assertRefused(String caller, String channel, String why) {

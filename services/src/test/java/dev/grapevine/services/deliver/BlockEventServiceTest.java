@@ -48,8 +48,7 @@ class BlockEventServiceTest {
             SeekPosition.newBuilder().setNewest(SeekNewest.getDefaultInstance()).build();
     private static final SeekPosition FOREVER = number(-1);
 
-    private final MemoryChain chain =
-            new MemoryChain("lab", TestBlocks.block(0), TestBlocks.block(1), TestBlocks.block(2));
+    private final MemoryChain chain = new MemoryChain(TestBlocks.block(0), TestBlocks.block(1), TestBlocks.block(2));
     private final ExecutorService executor = Executors.newFixedThreadPool(2);
     private final Received<DeliverResponse> received = new Received<>();
     private Loopback loopback;

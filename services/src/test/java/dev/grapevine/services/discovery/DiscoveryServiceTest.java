@@ -4,35 +4,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.ChannelId;
+import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.Loopback;
-import dev.grapevine.services.MemoryChain;
-import dev.grapevine.services.MemoryChannels;
-import dev.grapevine.services.TestBlocks;
-import dev.grapevine.services.plan.EndorsementPlans;
+import dev.grapevine.services.RecordedLedger;
+import dev.grapevine.services.ScriptedPeer;
+import dev.grapevine.services.VisiblePeer;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Payload;
+import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.discovery.AuthInfo;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQuery;
 import org.hyperledger.fabric.protos.discovery.ConfigQuery;
 import org.hyperledger.fabric.protos.discovery.DiscoveryGrpc;
 import org.hyperledger.fabric.protos.discovery.LocalPeerQuery;
+import org.hyperledger.fabric.protos.discovery.Peer;
 import org.hyperledger.fabric.protos.discovery.PeerMembershipQuery;
-import org.hyperledger.fabric.protos.discovery.PeerMembershipResult;
-import org.hyperledger.fabric.protos.discovery.Peers;
 import org.hyperledger.fabric.protos.discovery.Query;
 import org.hyperledger.fabric.protos.discovery.QueryResult;
 import org.hyperledger.fabric.protos.discovery.Request;
 import org.hyperledger.fabric.protos.discovery.SignedRequest;
+import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ChaincodeCall;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DiscoveryServiceTest {
     private static final ByteString TLS_HASH = ByteString.copyFromUtf8("hash of the client's certificate");
@@ -40,44 +46,26 @@ class DiscoveryServiceTest {
             .setLocalPeers(LocalPeerQuery.getDefaultInstance())
             .build();
     private static final Query IN_CHANNEL = Query.newBuilder()
-            .setChannel("lab")
+            .setChannel(RecordedLedger.NAME)
             .setPeerQuery(PeerMembershipQuery.getDefaultInstance())
             .build();
     private static final Query CONFIG = Query.newBuilder()
-            .setChannel("lab")
+            .setChannel(RecordedLedger.NAME)
             .setConfigQuery(ConfigQuery.getDefaultInstance())
             .build();
 
-    private final MemoryChannels channels = new MemoryChannels(new MemoryChain("lab", TestBlocks.block(0)));
+    @AutoClose
+    private RecordedLedger ledger;
+
     private Loopback loopback;
 
     @BeforeEach
-    void connect() throws IOException {
-        DiscoveryService.Peers peers = new DiscoveryService.Peers() {
-            @Override
-            public PeerMembershipResult local() {
-                return peersOf("LocalMSP");
-            }
-
-            @Override
-            public PeerMembershipResult ofChannel(ChannelId channel) {
-                return peersOf(channel.name());
-            }
-        };
+    void connect(@TempDir Path folder) throws IOException {
+        ledger = new RecordedLedger(folder);
+        ledger.peer.all.add(ScriptedPeer.visible("anywhere:7051", new MspId("LocalMSP"), 0));
+        ledger.peer.inChannel.add(ScriptedPeer.visible("member:7051", new MspId("ChannelMSP"), 1));
         loopback = new Loopback(new DiscoveryService(
-                channels,
-                channels,
-                peers,
-                new EndorsementPlans(channel -> Optional.empty(), peers::ofChannel),
-                AccessControl.LocalRole.ADMIN,
-                true,
-                () -> TLS_HASH));
-    }
-
-    private static PeerMembershipResult peersOf(String organisation) {
-        return PeerMembershipResult.newBuilder()
-                .putPeersByOrg(organisation, Peers.getDefaultInstance())
-                .build();
+                ledger.channels, ledger.peer, ledger.peer, AccessControl.LocalRole.ADMIN, true, () -> TLS_HASH));
     }
 
     @AfterEach
@@ -90,9 +78,9 @@ class DiscoveryServiceTest {
         List<QueryResult> results = ask("admin", TLS_HASH, LOCAL, IN_CHANNEL, CONFIG);
 
         assertThat(results.get(0).getMembers().getPeersByOrgMap()).containsOnlyKeys("LocalMSP");
-        assertThat(results.get(1).getMembers().getPeersByOrgMap()).containsOnlyKeys("lab");
+        assertThat(results.get(1).getMembers().getPeersByOrgMap()).containsOnlyKeys("ChannelMSP");
         assertThat(results.get(2).getConfigResult().getOrderersMap()).containsOnlyKeys("OrdererMSP");
-        assertThat(channels.resources).containsExactly("discovery", "discovery");
+        assertThat(ledger.peer.resources).containsExactly("discovery", "discovery");
     }
 
     @Test
@@ -110,7 +98,7 @@ class DiscoveryServiceTest {
 
     @Test
     void aQueryOfNoKnownKindIsRefused() {
-        Query localOfChannel = LOCAL.toBuilder().setChannel("lab").build();
+        Query localOfChannel = LOCAL.toBuilder().setChannel(RecordedLedger.NAME).build();
 
         assertThat(error(ask("reader", TLS_HASH, localOfChannel))).isEqualTo("unknown or missing request type");
         assertThat(error(ask("admin", TLS_HASH, Query.getDefaultInstance())))
@@ -132,6 +120,42 @@ class DiscoveryServiceTest {
                         "failed constructing descriptor for chaincodes:<name:\"shop\" collection_names:\"prices\" >: ");
     }
 
+    @Test
+    void aPeerThatTellsClientsNoAddressIsNotOfferedAsEndorser() throws IOException {
+        ledger.commit(20);
+        Query filtered = IN_CHANNEL.toBuilder()
+                .setPeerQuery(PeerMembershipQuery.newBuilder()
+                        .setFilter(interest(ChaincodeCall.newBuilder().setName("_lifecycle"))))
+                .build();
+
+        ledger.peer.inChannel.set(0, endorser("peer0:7051"));
+        assertThat(ask("reader", TLS_HASH, filtered).get(0).getMembers().getPeersByOrgMap())
+                .containsOnlyKeys("Org1MSP");
+
+        ledger.peer.inChannel.set(0, endorser(""));
+        QueryResult hidden = ask("reader", TLS_HASH, filtered).get(0);
+        assertThat(hidden.hasMembers()).isTrue();
+        assertThat(hidden.getMembers().getPeersByOrgMap()).isEmpty();
+    }
+
+    /** A member of the recorded channel as a peer with this external endpoint. */
+    private static VisiblePeer endorser(String endpoint) throws IOException {
+        Payload payload = Payload.parseFrom(
+                Envelope.parseFrom(RecordedLedger.BLOCKS.get(1).getData().getData(0))
+                        .getPayload());
+        ByteString identity = SignatureHeader.parseFrom(payload.getHeader().getSignatureHeader())
+                .getCreator();
+        return new VisiblePeer(
+                new NetworkMember(new PkiId(identity), endpoint, "inside:7051", ByteString.EMPTY, 0),
+                new MspId("Org1MSP"),
+                1,
+                List.of(Chaincode.newBuilder()
+                        .setName("_lifecycle")
+                        .setVersion("1")
+                        .build()),
+                Peer.newBuilder().setIdentity(identity).build());
+    }
+
     private static ChaincodeInterest.Builder interest(ChaincodeCall.Builder call) {
         return ChaincodeInterest.newBuilder().addChaincodes(call);
     }
@@ -139,7 +163,10 @@ class DiscoveryServiceTest {
     private static Query endorsers(ChaincodeInterest.Builder... interests) {
         ChaincodeQuery.Builder query = ChaincodeQuery.newBuilder();
         List.of(interests).forEach(query::addInterests);
-        return Query.newBuilder().setChannel("lab").setCcQuery(query).build();
+        return Query.newBuilder()
+                .setChannel(RecordedLedger.NAME)
+                .setCcQuery(query)
+                .build();
     }
 
     @Test

@@ -10,12 +10,12 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.Loopback;
-import dev.grapevine.services.MemoryChain;
-import dev.grapevine.services.MemoryChannels;
+import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.services.TestBlocks;
 import dev.grapevine.services.TestProposal;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,19 +32,29 @@ import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class EndorserServiceTest {
-    private static final Block TIP = TestBlocks.block(1);
+    private static final Block TIP = RecordedLedger.BLOCKS.get(1);
     private static final SigningIdentity PEER = ModelledCrypto.identity(new MspId("Org1MSP"), "peer0");
-    private final MemoryChain chain = new MemoryChain("lab", TestBlocks.block(0), TIP);
-    private final MemoryChannels channels = new MemoryChannels(chain);
+
+    @AutoClose
+    private RecordedLedger ledger;
+
     private Loopback loopback;
 
     @BeforeEach
-    void connect() throws IOException {
-        loopback = new Loopback(new EndorserService(channels, channels, PEER));
+    void connect(@TempDir Path folder) throws IOException {
+        ledger = new RecordedLedger(folder);
+        ledger.commit(2);
+        loopback = serve(ledger);
+    }
+
+    private static Loopback serve(RecordedLedger ledger) throws IOException {
+        return new Loopback(new EndorserService(ledger.channels, ledger.peer, ledger.peer, PEER, ledger.peer));
     }
 
     @AfterEach
@@ -61,25 +71,27 @@ class EndorserServiceTest {
         Response listed = call("member", "cscc", text("GetChannels"));
         assertThat(ChannelQueryResponse.parseFrom(listed.getPayload()).getChannelsList())
                 .extracting(ChannelInfo::getChannelId)
-                .containsExactly("joined-7", "lab");
+                .containsExactly(RecordedLedger.NAME);
+        assertThat(ledger.peer.joined).contains("joined-7");
     }
 
     @Test
     void nobodyElseJoinsChannels() {
         assertRefused(
                 call("member", "cscc", text("JoinChain"), TestBlocks.block(7).toByteString()), "access denied");
-        assertThat(channels.names()).hasSize(1);
+        assertThat(ledger.peer.joined).hasSize(1);
     }
 
     @Test
     void whoIsOfAnotherOrganisationMustNameTheChannelItIsAMemberOf() throws InvalidProtocolBufferException {
-        TestProposal proposal = new TestProposal("foreigner", "qscc", Arrays.asList(text("GetChainInfo"), text("lab")));
+        TestProposal proposal =
+                new TestProposal("foreigner", "qscc", Arrays.asList(text("GetChainInfo"), text(RecordedLedger.NAME)));
         assertThatThrownBy(() -> send(proposal))
                 .isInstanceOf(StatusRuntimeException.class)
                 .hasMessageContaining("PERMISSION_DENIED")
                 .hasMessageContaining("access denied: channel []");
 
-        proposal.channel.setChannelId("lab");
+        proposal.channel.setChannelId(RecordedLedger.NAME);
         assertThat(BlockchainInfo.parseFrom(send(proposal).getPayload()).getHeight())
                 .isEqualTo(2);
     }
@@ -111,39 +123,52 @@ class EndorserServiceTest {
     }
 
     @Test
-    void saysWhatASnapshotHasTakenThePlaceOf() {
-        chain.first = 1;
+    void saysWhatASnapshotHasTakenThePlaceOf(@TempDir Path folder) throws IOException {
+        close();
+        ledger.close();
+        ledger = RecordedLedger.ofSnapshot(folder);
+        loopback = serve(ledger);
+        String first = "First available block = [" + RecordedLedger.BLOCKS.size() + "]";
 
-        assertRefused(query("GetBlockByNumber", text("0")), "First available block = [1]");
-        assertRefused(query("GetTransactionByID", text("old")), "First available block = [1]");
-        assertRefused(call("reader", "cscc", text("GetConfigBlock"), text("lab")), "GetChannelConfig tells");
+        assertRefused(query("GetBlockByNumber", text("0")), first);
+        assertRefused(query("GetTransactionByID", text("old")), first);
+        assertRefused(
+                call("reader", "cscc", text("GetConfigBlock"), text(RecordedLedger.NAME)), "GetChannelConfig tells");
     }
 
     @Test
     void givesTheConfigurationOfAChannel() throws InvalidProtocolBufferException {
-        Response block = call("reader", "cscc", text("GetConfigBlock"), text("lab"));
-        Response config = call("reader", "cscc", text("GetChannelConfig"), text("lab"));
+        Response block = call("reader", "cscc", text("GetConfigBlock"), text(RecordedLedger.NAME));
+        Response config = call("reader", "cscc", text("GetChannelConfig"), text(RecordedLedger.NAME));
 
-        assertThat(Block.parseFrom(block.getPayload())).isEqualTo(TestBlocks.block(0));
-        assertThat(Config.parseFrom(config.getPayload()).getSequence()).isEqualTo(1);
-        assertThat(channels.resources).containsExactly("cscc/GetConfigBlock", "cscc/GetChannelConfig");
+        assertThat(Block.parseFrom(block.getPayload()).getData())
+                .isEqualTo(RecordedLedger.BLOCKS.get(0).getData());
+        assertThat(Config.parseFrom(config.getPayload()).getChannelGroup().getGroupsMap())
+                .containsOnlyKeys("Application", "Orderer");
+        assertThat(ledger.peer.resources).containsExactly("cscc/GetConfigBlock", "cscc/GetChannelConfig");
         assertRefused(call("reader", "cscc", text("GetConfigBlock"), text("other")), "Unknown channel ID, other");
-        assertRefused(callAsStranger("cscc", text("GetConfigBlock"), text("lab")), "access denied");
+        assertRefused(callAsStranger("cscc", text("GetConfigBlock"), text(RecordedLedger.NAME)), "access denied");
     }
 
     @Test
     void answersQueriesOnTheLedger() throws InvalidProtocolBufferException {
         assertThat(BlockchainInfo.parseFrom(query("GetChainInfo").getPayload()).getHeight())
                 .isEqualTo(2);
-        assertThat(block(query("GetBlockByNumber", text("1")))).isEqualTo(TIP);
+        assertThat(block(query("GetBlockByNumber", text("1"))))
+                .extracting(Block::getHeader, Block::getData)
+                .containsExactly(TIP.getHeader(), TIP.getData());
         assertThat(block(query("GetBlockByHash", BlockHash.ofHeader(TIP.getHeader()))))
-                .isEqualTo(TIP);
-        assertThat(block(query("GetBlockByTxID", text("tx-1")))).isEqualTo(TIP);
-        assertThat(ProcessedTransaction.parseFrom(
-                                query("GetTransactionByID", text("tx-1")).getPayload())
-                        .getValidationCode())
-                .isEqualTo(1);
-        assertThat(channels.resources)
+                .extracting(Block::getHeader, Block::getData)
+                .containsExactly(TIP.getHeader(), TIP.getData());
+        assertThat(block(query("GetBlockByTxID", text(RecordedLedger.id(1, 0)))))
+                .extracting(Block::getHeader, Block::getData)
+                .containsExactly(TIP.getHeader(), TIP.getData());
+        assertThat(ProcessedTransaction.parseFrom(query("GetTransactionByID", text(RecordedLedger.id(1, 0)))
+                                .getPayload())
+                        .getTransactionEnvelope()
+                        .toByteString())
+                .isEqualTo(TIP.getData().getData(0));
+        assertThat(ledger.peer.resources)
                 .containsExactly(
                         "qscc/GetChainInfo",
                         "qscc/GetBlockByNumber",
@@ -155,7 +180,8 @@ class EndorserServiceTest {
     @Test
     void theLargestNumberStandsForTheLastBlock() throws InvalidProtocolBufferException {
         assertThat(block(query("GetBlockByNumber", text("18446744073709551615"))))
-                .isEqualTo(TIP);
+                .extracting(Block::getHeader, Block::getData)
+                .containsExactly(TIP.getHeader(), TIP.getData());
     }
 
     @Test
@@ -167,11 +193,11 @@ class EndorserServiceTest {
         assertRefused(query("GetBlockByNumber"), "missing 3rd argument");
         assertRefused(query("GetEverything", text("x")), "Requested function GetEverything not found.");
         assertRefused(call("reader", "qscc", text("GetChainInfo"), text("other")), "Invalid chain ID, other");
-        assertRefused(callAsStranger("qscc", text("GetChainInfo"), text("lab")), "access denied");
+        assertRefused(callAsStranger("qscc", text("GetChainInfo"), text(RecordedLedger.NAME)), "access denied");
     }
 
     @Test
-    void otherChaincodesDoNotRunHere() {
+    void passesOtherChaincodesOn() {
         assertRefused(call("reader", "fabcar", text("query")), "chaincode fabcar is not available");
     }
 
@@ -185,8 +211,9 @@ class EndorserServiceTest {
 
     @Test
     void endorsesWhatIsAnsweredInAChannel() throws InvalidProtocolBufferException {
-        TestProposal proposal = new TestProposal("reader", "qscc", List.of(text("GetChainInfo"), text("lab")));
-        proposal.channel.setChannelId("lab");
+        TestProposal proposal =
+                new TestProposal("reader", "qscc", List.of(text("GetChainInfo"), text(RecordedLedger.NAME)));
+        proposal.channel.setChannelId(RecordedLedger.NAME);
 
         ProposalResponse answer = answer(proposal);
 
@@ -210,8 +237,9 @@ class EndorserServiceTest {
 
     @Test
     void endorsesNeitherErrorsNorWhatIsAskedOfThePeerAsAWhole() {
-        TestProposal refused = new TestProposal("stranger", "qscc", List.of(text("GetChainInfo"), text("lab")));
-        refused.channel.setChannelId("lab");
+        TestProposal refused =
+                new TestProposal("stranger", "qscc", List.of(text("GetChainInfo"), text(RecordedLedger.NAME)));
+        refused.channel.setChannelId(RecordedLedger.NAME);
 
         assertThat(answer(refused).hasEndorsement()).isFalse();
         assertThat(answer(new TestProposal("member", "cscc", List.of(text("GetChannels"))))
@@ -225,8 +253,9 @@ class EndorserServiceTest {
         assertMalformed(proposal -> proposal.signature.clearCreator(), "creator is empty");
         assertMalformed(proposal -> proposal.channel.setTxId("made-up"), "incorrectly computed txid");
         assertMalformed(proposal -> proposal.channel.setEpoch(1), "epoch is non-zero");
-        assertMalformed(proposal -> proposal.channel.setType(0), "invalid header type 0");
-        assertMalformed(proposal -> proposal.channel.clearExtension(), "ChaincodeId.Name is empty");
+        assertMalformed(proposal -> proposal.channel.setType(0), "invalid header type MESSAGE");
+        TestProposal nameless = new TestProposal("admin", "", List.of(text("GetChannels")));
+        assertThatThrownBy(() -> send(nameless)).hasMessageContaining("ChaincodeId.Name is empty");
     }
 
     private void assertMalformed(Consumer<TestProposal> spoil, String why) {
@@ -242,7 +271,7 @@ class EndorserServiceTest {
     private Response query(String function, ByteString... rest) {
         ByteString[] arguments = new ByteString[rest.length + 2];
         arguments[0] = text(function);
-        arguments[1] = text("lab");
+        arguments[1] = text(RecordedLedger.NAME);
         System.arraycopy(rest, 0, arguments, 2, rest.length);
         return call("reader", "qscc", arguments);
     }
@@ -253,7 +282,7 @@ class EndorserServiceTest {
 
     private Response callAsStranger(String chaincode, ByteString... arguments) {
         TestProposal proposal = new TestProposal("stranger", chaincode, Arrays.asList(arguments));
-        proposal.channel.setChannelId("lab");
+        proposal.channel.setChannelId(RecordedLedger.NAME);
         return send(proposal);
     }
 

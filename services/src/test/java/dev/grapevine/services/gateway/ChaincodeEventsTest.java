@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.services.Received;
+import dev.grapevine.services.RecordedLedger;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -105,8 +106,8 @@ class ChaincodeEventsTest {
         Received<ChaincodeEventsResponse> events = listen(request().setStartPosition(position(FIRST)));
         assertEvents(events.next(), FIRST, 0, 2);
 
-        ledger.stranger = "a reader";
-        ledger.configSequence = 2;
+        ledger.peer.stranger = "a reader";
+        ledger.reconfigure();
         ledger.commit(SECOND + 1);
 
         assertThat(events.next()).isEqualTo(Code.PERMISSION_DENIED);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.services.Received;
+import dev.grapevine.services.RecordedLedger;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.nio.file.Path;

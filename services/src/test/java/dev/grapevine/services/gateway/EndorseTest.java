@@ -13,21 +13,18 @@ import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.TestProposal;
 import dev.grapevine.services.gateway.TestGateway.Refused;
+import dev.grapevine.services.plan.EndorsementPlan;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
-import org.hyperledger.fabric.protos.discovery.EndorsementDescriptor;
-import org.hyperledger.fabric.protos.discovery.Layout;
-import org.hyperledger.fabric.protos.discovery.Peer;
-import org.hyperledger.fabric.protos.discovery.Peers;
 import org.hyperledger.fabric.protos.gateway.EndorseRequest;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
-import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
 import org.hyperledger.fabric.protos.peer.ChaincodeCall;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
@@ -48,7 +45,7 @@ class EndorseTest {
 
     EndorseTest(@TempDir Path folder) throws IOException {
         gateway = new TestGateway(folder);
-        gateway.plans = (channel, interest) -> {
+        gateway.plans = (channel, peers, interest) -> {
             interests.add(interest);
             return Verdict.accepted(plan(Map.of("Org1MSP", 1, "Org2MSP", 1)));
         };
@@ -56,26 +53,16 @@ class EndorseTest {
 
     /** A plan whose groups are the organisations of all peers there are. */
     @SafeVarargs
-    private EndorsementDescriptor plan(Map<String, Integer>... layouts) {
-        EndorsementDescriptor.Builder plan = EndorsementDescriptor.newBuilder();
-        gateway.peers.forEach(peer -> {
-            GossipMessage.Builder alive = GossipMessage.newBuilder();
-            alive.getAliveMsgBuilder()
-                    .getMembershipBuilder()
-                    .setPkiId(peer.pkiId().bytes());
-            Peer.Builder member = Peer.newBuilder();
-            member.getMembershipInfoBuilder().setPayload(alive.build().toByteString());
-            String group = peer.organisation().name();
-            plan.putEndorsersByGroups(
-                    group,
-                    plan.getEndorsersByGroupsOrDefault(group, Peers.getDefaultInstance()).toBuilder()
-                            .addPeers(member)
-                            .build());
-        });
+    private EndorsementPlan plan(Map<String, Integer>... layouts) {
+        List<Map<String, Integer>> all = new ArrayList<>();
         for (Map<String, Integer> layout : layouts) {
-            plan.addLayouts(Layout.newBuilder().putAllQuantitiesByGroup(layout));
+            all.add(layout);
         }
-        return plan.build();
+        return new EndorsementPlan(
+                gateway.ledger.peer.inChannel.stream()
+                        .collect(Collectors.groupingBy(
+                                peer -> peer.organisation().name())),
+                all);
     }
 
     private static TestProposal proposal() {
@@ -155,8 +142,8 @@ class EndorseTest {
         gateway.endorser(ORG1, 20, () -> success("done", "one"));
         gateway.endorser(ORG2, 20, () -> success("another result", "two"));
         gateway.endorser(ORG1, 10, () -> success("done", "three"));
-        gateway.plans =
-                (channel, interest) -> Verdict.accepted(plan(Map.of("Org1MSP", 1, "Org2MSP", 1), Map.of("Org1MSP", 2)));
+        gateway.plans = (channel, peers, interest) ->
+                Verdict.accepted(plan(Map.of("Org1MSP", 1, "Org2MSP", 1), Map.of("Org1MSP", 2)));
 
         assertThat(endorsers(endorse(proposal()))).containsExactly("one", "three");
     }
@@ -230,7 +217,7 @@ class EndorseTest {
                         .getTransientMapMap())
                 .isEmpty();
 
-        gateway.plans = (channel, interest) -> interest.getChaincodes(0).getNoPrivateReads()
+        gateway.plans = (channel, peers, interest) -> interest.getChaincodes(0).getNoPrivateReads()
                 ? Verdict.accepted(plan(Map.of("Org1MSP", 1, "Org2MSP", 1)))
                 : Verdict.rejected("no-layout", "nobody of Org2MSP is in the collection");
         gateway.ledger.commit(2);
@@ -253,7 +240,7 @@ class EndorseTest {
     @Test
     void withoutAnEndorserOfItsOwnOrganisationAnyOfThePlanDoes() throws Exception {
         gateway.endorser(ORG2, 20, () -> success("done", "two"));
-        gateway.plans = (channel, interest) -> Verdict.accepted(plan(Map.of("Org2MSP", 1)));
+        gateway.plans = (channel, peers, interest) -> Verdict.accepted(plan(Map.of("Org2MSP", 1)));
 
         assertThat(endorsers(endorse(proposal()))).containsExactly("two");
     }

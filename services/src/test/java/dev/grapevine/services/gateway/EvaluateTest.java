@@ -209,7 +209,7 @@ class EvaluateTest {
         assertThat(refused(() -> evaluate(elsewhere)).code()).isEqualTo(Code.UNAVAILABLE);
         assertThat(refused(() -> evaluate(proposal("unknown"))).message())
                 .isEqualTo("no peers available to evaluate chaincode unknown in channel " + TestGateway.CHANNEL);
-        gateway.ledger.stranger = "a writer";
+        gateway.ledger.peer.stranger = "a writer";
         assertThat(refused(() -> evaluate(proposal("kvstore"))).message()).contains("access denied");
         assertThat(gateway.asked).isEmpty();
     }

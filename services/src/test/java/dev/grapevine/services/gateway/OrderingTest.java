@@ -110,7 +110,7 @@ class OrderingTest {
         RecentFailures failures = new RecentFailures();
         return new Ordering(
                         new Broadcast(
-                                new RemoteCalls(connections, failures, ComingAnswers.ofProcess()),
+                                new RemoteCalls(connections, failures, IncomingAnswers.ofProcess()),
                                 Duration.ofMinutes(1)),
                         failures)
                 .order(new OrderingService(List.of(nodes), needsQuorum), TRANSACTION);
@@ -188,12 +188,12 @@ class OrderingTest {
         RemoteNode frozen = orderer(Status.UNKNOWN, "");
         RemoteNode good = orderer(Status.SUCCESS, "");
         RecentFailures failures = new RecentFailures();
-        RemoteCalls calls = new RemoteCalls(connections, failures, ComingAnswers.ofProcess());
+        RemoteCalls calls = new RemoteCalls(connections, failures, IncomingAnswers.ofProcess());
 
         Broadcast.Outcome outcome = new Broadcast(calls, Duration.ofMillis(300))
                 .send(frozen, TRANSACTION)
                 .join();
-        List<RemoteNode> order = failures.last(List.of(frozen, good), node -> node);
+        List<RemoteNode> order = failures.last(List.of(frozen, good), RemoteNode::address);
 
         assertThat(outcome.accepted()).isFalse();
         assertThat(outcome.detail().getMessage()).contains("DEADLINE_EXCEEDED");

@@ -27,7 +27,7 @@ class RemoteCallsTest {
     private final Connections connections = new Connections(
             resources.network(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
 
-    private final RemoteCalls calls = new RemoteCalls(connections, new RecentFailures(), new ComingAnswers(1 << 20));
+    private final RemoteCalls calls = new RemoteCalls(connections, new RecentFailures(), new IncomingAnswers(1 << 20));
 
     private CompletableFuture<ProposalResponse> ask(Loopback endorser) {
         RemoteNode node = new RemoteNode(endorser.address(), "peer0", TestGateway.ORG1, List.of());

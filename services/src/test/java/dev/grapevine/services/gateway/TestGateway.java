@@ -6,19 +6,16 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.Loopback;
-import dev.grapevine.services.MemoryChain;
-import dev.grapevine.services.MemoryChannels;
+import dev.grapevine.services.RecordedLedger;
+import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.endorser.EndorserService;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -33,7 +30,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -57,11 +53,12 @@ final class TestGateway implements AutoCloseable {
     static final MspId ORG2 = new MspId("Org2MSP");
 
     final RecordedLedger ledger;
-    final List<ChannelPeer> peers = new CopyOnWriteArrayList<>();
+
     /** The endorsers that were asked, in order. */
     final List<String> asked = new CopyOnWriteArrayList<>();
 
-    volatile PlanSource plans = (channel, interest) -> Verdict.rejected("no-plan", "the test has made none");
+    volatile GatewayPorts.Planner plans =
+            (channel, peers, interest) -> Verdict.rejected("no-plan", "the test has made none");
 
     private final NodeResources resources = NodeResources.create(1, 1);
     private final Connections connections = new Connections(
@@ -71,15 +68,19 @@ final class TestGateway implements AutoCloseable {
 
     TestGateway(Path folder) throws IOException {
         ledger = new RecordedLedger(folder);
-        MemoryChannels channels = new MemoryChannels(new MemoryChain(CHANNEL.name(), RecordedLedger.BLOCKS.get(0)));
+
         loopback = new Loopback(new GatewayService(
                 new GatewayPorts(
-                        ledger,
-                        channel -> CompletableFuture.completedFuture(List.copyOf(peers)),
-                        (channel, interest) -> plans.plan(channel, interest),
+                        ledger.channels,
+                        ledger.peer,
+                        (channel, peers, interest) -> plans.plan(channel, peers, interest),
                         connections,
-                        new EndorserService(channels, channels, ModelledCrypto.identity(ORG1, "self")),
-                        ORG1,
+                        new EndorserService(
+                                ledger.channels,
+                                ledger.peer,
+                                ledger.peer,
+                                ModelledCrypto.identity(ORG1, "self"),
+                                ledger.peer),
                         "self:7051",
                         resources.services(),
                         Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)),
@@ -129,17 +130,11 @@ final class TestGateway implements AutoCloseable {
     }
 
     void addPeer(String address, MspId organisation, long height, String chaincode) {
-        NetworkMember member = new NetworkMember(pkiId(address), address, "", ByteString.EMPTY, 0);
-        peers.add(new ChannelPeer(
-                member,
+        ledger.peer.inChannel.add(ScriptedPeer.visible(
+                address,
                 organisation,
                 height,
-                0,
-                List.of(Chaincode.newBuilder().setName(chaincode).build())));
-    }
-
-    static PkiId pkiId(String name) {
-        return new PkiId(ByteString.copyFromUtf8(name));
+                Chaincode.newBuilder().setName(chaincode).build()));
     }
 
     /** The response of a chaincode that has returned this, endorsed by somebody. */

@@ -74,8 +74,8 @@ class CombinationsTest {
 
     /** Combinations by the names of the peers that can be taken: "a1|a2 b1" is one of the first two, and the third. */
     private static Set<String> layouts(List<Peer> peers, SignaturePolicy... policies) {
-        Groups groups = new Groups(peers, new Effort());
-        return new Combinations(groups, new Effort())
+        Groups groups = new Groups(peers, new SearchBudget());
+        return new Combinations(groups, new SearchBudget())
                 .of(List.of(policies)).stream()
                         .map(layout -> IntStream.range(0, layout.size())
                                 .mapToObj(place -> Arrays.stream(groups.members(layout.group(place)))
@@ -173,7 +173,7 @@ class CombinationsTest {
                                 by('h')))))
                 .toArray(SignaturePolicy[]::new);
 
-        assertThatThrownBy(() -> layouts(everybody, different)).isInstanceOf(Effort.ExceededException.class);
+        assertThatThrownBy(() -> layouts(everybody, different)).isInstanceOf(SearchBudget.ExceededException.class);
     }
 
     /** A policy with each principal once: then Fabric's way to evaluate it is that of logic. */
@@ -235,9 +235,9 @@ class CombinationsTest {
         List<SignaturePolicy> policies = Stream.generate(() -> policy(repeating(random, 2)))
                 .limit(1 + random.nextInt(3))
                 .toList();
-        Groups groups = new Groups(peers, new Effort());
+        Groups groups = new Groups(peers, new SearchBudget());
 
-        List<Layout> layouts = new Combinations(groups, new Effort()).of(policies);
+        List<Layout> layouts = new Combinations(groups, new SearchBudget()).of(policies);
 
         for (Layout layout : layouts) {
             List<Peer> taken = take(layout, groups, peers, random);

@@ -5,8 +5,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Timestamp;
 import dev.grapevine.cluster.admin.AdminGate;
 import dev.grapevine.cluster.admin.MemberAdmin;
+import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.proto.BoundedParser;
-import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.AdminRequest;
@@ -15,12 +15,14 @@ import dev.grapevine.proto.admin.ChallengeResponse;
 import dev.grapevine.proto.admin.LeaveChannel;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.MemoryChain;
+import dev.grapevine.services.ScriptedPeer;
+import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.admin.AdminService;
 import dev.grapevine.services.deliver.BlockEventService;
 import dev.grapevine.services.deliver.DeliverService;
 import dev.grapevine.services.discovery.DiscoveryService;
 import dev.grapevine.services.endorser.EndorserService;
-import dev.grapevine.services.plan.EndorsementPlans;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
 import java.time.Duration;
@@ -39,7 +41,6 @@ import org.hyperledger.fabric.protos.discovery.AuthInfo;
 import org.hyperledger.fabric.protos.discovery.ConfigQuery;
 import org.hyperledger.fabric.protos.discovery.LocalPeerQuery;
 import org.hyperledger.fabric.protos.discovery.PeerMembershipQuery;
-import org.hyperledger.fabric.protos.discovery.PeerMembershipResult;
 import org.hyperledger.fabric.protos.discovery.Query;
 import org.hyperledger.fabric.protos.discovery.Request;
 import org.hyperledger.fabric.protos.discovery.SignedRequest;
@@ -64,30 +65,21 @@ final class Clients {
             Timestamp.newBuilder().setSeconds(MadeNetwork.NOW.getEpochSecond()).build();
     private static final ByteString CALLER = ByteString.copyFromUtf8("a caller");
     private static final OneChannel CHANNEL = new OneChannel();
-    private static final DiscoveryService.Peers NOBODY = new DiscoveryService.Peers() {
-        @Override
-        public PeerMembershipResult local() {
-            return PeerMembershipResult.getDefaultInstance();
-        }
-
-        @Override
-        public PeerMembershipResult ofChannel(ChannelId channel) {
-            return local();
-        }
-    };
+    private static final ServedChannels CHANNELS = CHANNEL.ledger.channels;
+    private static final ScriptedPeer NOBODY = CHANNEL.ledger.peer;
 
     private Clients() {}
 
     static Target proposal() {
-        EndorserService service = new EndorserService(CHANNEL, CHANNEL, MadeNetwork.peer());
+        EndorserService service = new EndorserService(CHANNELS, CHANNEL, CHANNEL, MadeNetwork.peer(), NOBODY);
         List<ByteString> seeds = List.of(
                 proposal("cscc", "GetChannels"),
                 proposal("cscc", "JoinChain", MadeNetwork.GENESIS.toByteString()),
-                proposal("cscc", "GetConfigBlock", MadeNetwork.CHANNEL.bytes()),
-                proposal("cscc", "GetChannelConfig", MadeNetwork.CHANNEL.bytes()),
-                proposal("qscc", "GetChainInfo", MadeNetwork.CHANNEL.bytes()),
-                proposal("qscc", "GetBlockByNumber", MadeNetwork.CHANNEL.bytes(), ByteString.copyFromUtf8("0")),
-                proposal("qscc", "GetTransactionByID", MadeNetwork.CHANNEL.bytes(), CALLER));
+                proposal("cscc", "GetConfigBlock", RecordedChain.CHANNEL.bytes()),
+                proposal("cscc", "GetChannelConfig", RecordedChain.CHANNEL.bytes()),
+                proposal("qscc", "GetChainInfo", RecordedChain.CHANNEL.bytes()),
+                proposal("qscc", "GetBlockByNumber", RecordedChain.CHANNEL.bytes(), ByteString.copyFromUtf8("0")),
+                proposal("qscc", "GetTransactionByID", RecordedChain.CHANNEL.bytes(), CALLER));
         return new Target(
                 seeds,
                 input -> service.processProposal(
@@ -136,9 +128,10 @@ final class Clients {
 
     /** The payload of a request for blocks, filtered and not. */
     static Target seek() {
+        MemoryChain chain = new MemoryChain(MadeNetwork.GENESIS, MadeNetwork.block(MadeNetwork.transaction()));
         BlockEventService service = new BlockEventService(
-                name -> CHANNEL.find(name).map(channel -> channel),
-                name -> CHANNEL.find(name).map(channel -> channel),
+                name -> Optional.of(chain),
+                name -> Optional.of(chain),
                 new DeliverService.Limits(CLOCK, WINDOW, false),
                 Runnable::run,
                 () -> ByteString.EMPTY);
@@ -161,7 +154,7 @@ final class Clients {
 
     private static ByteString seek(SeekPosition start, SeekPosition stop) {
         ChannelHeader channel = ChannelHeader.newBuilder()
-                .setChannelId(MadeNetwork.CHANNEL.name())
+                .setChannelId(RecordedChain.CHANNEL.name())
                 .setTimestamp(NOW)
                 .build();
         return Payload.newBuilder()
@@ -178,7 +171,7 @@ final class Clients {
     /** The event that a subscriber to filtered blocks gets for an ordered transaction. */
     static Target eventOfTransaction() {
         return new Target(List.of(MadeNetwork.transaction()), input -> {
-            OneChannel channel = new OneChannel(MadeNetwork.block(input));
+            MemoryChain channel = new MemoryChain(MadeNetwork.GENESIS, MadeNetwork.block(input));
             BlockEventService service = new BlockEventService(
                     name -> Optional.of(channel),
                     name -> Optional.of(channel),
@@ -198,14 +191,9 @@ final class Clients {
 
     static Target discovery() {
         DiscoveryService service = new DiscoveryService(
-                CHANNEL,
-                CHANNEL,
-                NOBODY,
-                new EndorsementPlans(channel -> Optional.empty(), NOBODY::ofChannel),
-                AccessControl.LocalRole.MEMBER,
-                false,
-                () -> ByteString.EMPTY);
-        String name = MadeNetwork.CHANNEL.name();
+                CHANNELS, CHANNEL, NOBODY, AccessControl.LocalRole.MEMBER, false, () -> ByteString.EMPTY);
+
+        String name = RecordedChain.CHANNEL.name();
         ByteString seed = Request.newBuilder()
                 .setAuthentication(AuthInfo.newBuilder().setClientIdentity(CALLER))
                 .addQueries(Query.newBuilder().setLocalPeers(LocalPeerQuery.getDefaultInstance()))
@@ -222,6 +210,7 @@ final class Clients {
     /** The part of an administrator's request beside its challenge. */
     static Target administration() {
         AdminService service = new AdminService(
+                CHANNELS,
                 CHANNEL,
                 CHANNEL,
                 NOBODY,
@@ -231,7 +220,7 @@ final class Clients {
                 () -> ByteString.EMPTY);
         ByteString seed = AdminRequest.newBuilder()
                 .setCreator(CALLER)
-                .setLeaveChannel(LeaveChannel.newBuilder().setChannel(MadeNetwork.CHANNEL.name()))
+                .setLeaveChannel(LeaveChannel.newBuilder().setChannel(RecordedChain.CHANNEL.name()))
                 .build()
                 .toByteString();
         return new Target(List.of(seed), input -> {

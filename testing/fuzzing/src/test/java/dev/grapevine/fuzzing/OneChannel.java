@@ -6,37 +6,29 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.Leadership;
-import dev.grapevine.services.MemoryChain;
-import dev.grapevine.services.ServedChannel;
-import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.state.CatchUpProgress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.Config;
 
-/** A channel with two blocks, which everybody may do everything with. */
-final class OneChannel extends MemoryChain implements ServedChannels, AccessControl {
+/** A peer with one channel of two blocks, in which everybody may do everything. It lives as long as the process. */
+final class OneChannel implements ChannelAdministration, AccessControl {
+    final RecordedLedger ledger;
+
     OneChannel() {
-        this(MadeNetwork.block(MadeNetwork.transaction()));
-    }
-
-    /** @param last follows the genesis block */
-    OneChannel(Block last) {
-        super(MadeNetwork.CHANNEL.name(), MadeNetwork.GENESIS, last);
-    }
-
-    @Override
-    public List<ChannelId> names() {
-        return List.of(id());
-    }
-
-    @Override
-    public Optional<ServedChannel> find(String name) {
-        return name.equals(id().name()) ? Optional.of(this) : Optional.empty();
+        try {
+            ledger = new RecordedLedger(Files.createTempDirectory("channel"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        ledger.commit(2);
     }
 
     @Override
@@ -77,10 +69,5 @@ final class OneChannel extends MemoryChain implements ServedChannels, AccessCont
     @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
         return Optional.empty();
-    }
-
-    @Override
-    public Config config() {
-        return MadeNetwork.config().message();
     }
 }

@@ -1,0 +1,79 @@
+package dev.grapevine.peer;
+
+import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.crypto.ValidIdentity;
+import dev.grapevine.node.LoopCalls;
+import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.VisiblePeers;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.hyperledger.fabric.protos.discovery.Peer;
+import org.hyperledger.fabric.protos.gossip.Properties;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the services which peers gossip knows of. */
+record GossipedPeers(PeerNode node, LoopCalls loop) implements VisiblePeers {
+
+    @Override
+    public CompletableFuture<List<VisiblePeer>> all() {
+        return loop.call(() -> collect(peer -> true, Map.of()));
+    }
+
+    @Override
+    public CompletableFuture<List<VisiblePeer>> inChannel(ChannelId channel) {
+        return loop.call(() -> node.gossipChannel(channel)
+                .filter(joined -> !joined.hasLeft())
+                .map(this::members)
+                .orElse(List.of()));
+    }
+
+    /** This peer is among them even while it is alone and has published nothing. */
+    private List<VisiblePeer> members(GossipChannel channel) {
+        Map<PkiId, SignedGossipMessage> infos = new HashMap<>();
+        channel.peers()
+                .forEach(peer -> channel.stateInfoOf(peer.pkiId()).ifPresent(info -> infos.put(peer.pkiId(), info)));
+        infos.put(node.discovery().self().pkiId(), channel.ownStateInfo());
+        return collect(infos::containsKey, infos);
+    }
+
+    private List<VisiblePeer> collect(Predicate<PkiId> wanted, Map<PkiId, SignedGossipMessage> infos) {
+        Map<PkiId, ValidIdentity> identities = new HashMap<>();
+        node.identities().all().forEach(identity -> identities.put(identity.pkiId(), identity));
+        List<VisiblePeer> peers = new ArrayList<>();
+        for (SignedGossipMessage alive : node.discovery().aliveMessages()) {
+            PkiId id = new PkiId(alive.message().getAliveMsg().getMembership().getPkiId());
+            ValidIdentity identity = identities.get(id);
+            if (identity != null && wanted.test(id)) {
+                peers.add(describe(identity, alive, infos.get(id)));
+            }
+        }
+        return peers;
+    }
+
+    /** A client may be of another organisation, so the alive message goes without the endpoint that is only for ours. */
+    private VisiblePeer describe(
+            ValidIdentity identity, SignedGossipMessage alive, @Nullable SignedGossipMessage info) {
+        Peer.Builder signed = Peer.newBuilder()
+                .setIdentity(identity.serialized())
+                .setMembershipInfo(alive.withoutSecret().envelope());
+        Properties properties = Properties.getDefaultInstance();
+        if (info != null) {
+            signed.setStateInfo(info.envelope());
+            properties = info.message().getStateInfo().getProperties();
+        }
+        return new VisiblePeer(
+                node.discovery().lookup(identity.pkiId()).orElseGet(node.discovery()::self),
+                identity.mspId(),
+                properties.getLedgerHeight(),
+                properties.getChaincodesList(),
+                signed.build());
+    }
+}

@@ -1,0 +1,85 @@
+package dev.grapevine.services;
+
+import dev.grapevine.chaincode.proposal.Access;
+import dev.grapevine.cluster.admin.MemberAdmin;
+import dev.grapevine.crypto.NetworkTrust;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.AccessControl.LocalRole;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Access control as Fabric has it: its default policy for each resource, or the policy that the channel's configuration names. Policies
+ * do not look at a clock, so every check here also refuses an expired certificate.
+ */
+public record ChannelAccess(NetworkTrust trust, Clock clock) implements AccessControl, Access {
+    private static final String APPLICATION = "/Channel/Application/";
+    private static final String WRITERS = APPLICATION + "Writers";
+
+    /** The resources whose default policy is not the channel's readers. */
+    private static final Map<String, String> DEFAULTS = Map.of(
+            "discovery", WRITERS,
+            "gateway/Submit", "/Channel/Writers",
+            "peer/Propose", WRITERS,
+            "peer/ChaincodeToChaincode", WRITERS,
+            "_lifecycle/CheckCommitReadiness", WRITERS,
+            "_lifecycle/CommitChaincodeDefinition", WRITERS,
+            "_lifecycle/QueryChaincodeDefinition", WRITERS,
+            "_lifecycle/QueryChaincodeDefinitions", WRITERS);
+
+    @Override
+    public Optional<Rejection> checkLocal(LocalRole role, SignedData caller) {
+        return refusal(role == LocalRole.ADMIN ? trust.evaluateLocalAdmin(caller) : trust.evaluateLocalMember(caller));
+    }
+
+    @Override
+    public Optional<Rejection> checkLocalAdmin(SignedData caller) {
+        return checkLocal(LocalRole.ADMIN, caller);
+    }
+
+    @Override
+    public Optional<Rejection> checkMember(String channel, SignedData caller) {
+        if (channel.isEmpty()) {
+            return checkLocal(LocalRole.MEMBER, caller);
+        }
+        return refusal(trust.config(new ChannelId(channel))
+                .map(config -> config.msps().deserialize(caller.identity()).then(identity -> signer(identity, caller)))
+                .orElseGet(() -> Verdict.rejected("unknown-channel", channel + " is not joined")));
+    }
+
+    private static Verdict<Identity> signer(Identity identity, SignedData caller) {
+        Optional<Rejection> fault = identity.validate();
+        if (fault.isPresent()) {
+            return Verdict.rejected(fault.get());
+        }
+        return identity.verify(caller.signature(), caller.data())
+                ? Verdict.accepted(identity)
+                : Verdict.rejected("bad-signature", "[" + identity.mspId() + "]");
+    }
+
+    @Override
+    public Optional<Rejection> checkChannel(String channel, String resource, SignedData caller) {
+        return channel.isEmpty()
+                ? Optional.of(new Rejection("no-channel", resource + " belongs to a channel, and no channel is named"))
+                : checkChannel(new ChannelId(channel), resource, caller);
+    }
+
+    @Override
+    public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
+        String policy = trust.config(channel)
+                .map(config -> config.application().acls().get(resource))
+                .map(reference -> reference.startsWith("/") ? reference : APPLICATION + reference)
+                .orElse(DEFAULTS.getOrDefault(resource, ChannelConfig.READERS));
+        return refusal(trust.evaluate(channel, policy, caller));
+    }
+
+    private Optional<Rejection> refusal(Verdict<Identity> verdict) {
+        return MemberAdmin.refusal(verdict, clock);
+    }
+}

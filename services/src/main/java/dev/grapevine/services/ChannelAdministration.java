@@ -1,0 +1,38 @@
+package dev.grapevine.services;
+
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.state.CatchUpProgress;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.hyperledger.fabric.protos.common.Block;
+
+/** What administrators may have a peer do with its channels, and what only the peer's loop knows of them. */
+public interface ChannelAdministration {
+    /** The reason given for a channel that cannot be left because this peer is not in it. */
+    String NOT_JOINED = "not-joined";
+
+    /** The leader of this peer's organisation in a channel; waits for the node's loop. Empty if the channel is not joined. */
+    Optional<Leadership> leadership(ChannelId channel);
+
+    /** How far catching up has come in a channel; waits for the node's loop. Empty unless this peer is far behind the others. */
+    Optional<CatchUpProgress> catchUp(ChannelId channel);
+
+    /** Joins a channel by its configuration block; waits until the channel is open or refused. */
+    Verdict<ChannelId> join(Block configBlock);
+
+    /**
+     * Joins a channel with a snapshot of its ledger, one channel at a time.
+     *
+     * @param snapshot a folder of this node
+     * @return done when the channel is open or refused; with a large snapshot that takes minutes
+     */
+    CompletableFuture<Verdict<ChannelId>> join(Path snapshot);
+
+    /** The snapshot that a channel is being joined with just now. */
+    Optional<Path> joiningWith();
+
+    /** Leaves a channel, also a channel that could not be opened; its ledger stays on disk. */
+    Verdict<ChannelId> leave(ChannelId channel);
+}

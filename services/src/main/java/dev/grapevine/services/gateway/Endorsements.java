@@ -1,0 +1,144 @@
+package dev.grapevine.services.gateway;
+
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.gateway.ProposalGate.Proposed;
+import dev.grapevine.services.plan.EndorsementPlan;
+import io.grpc.Context;
+import io.grpc.Status.Code;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.hyperledger.fabric.protos.gateway.EndorseRequest;
+import org.hyperledger.fabric.protos.gateway.EndorseResponse;
+import org.hyperledger.fabric.protos.peer.ChaincodeCall;
+import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
+import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
+
+/**
+ * Gets a transaction endorsed by as many peers as its policies demand, and prepares it for its creator to sign.
+ *
+ * @param self this node, as clients are told of it
+ */
+record Endorsements(
+        ProposalGate gate,
+        EndorserDirectory directory,
+        PlanCache plans,
+        ProposalCalls calls,
+        RemoteNode self,
+        Executor executor) {
+    CompletableFuture<EndorseResponse> endorse(EndorseRequest request) {
+        Proposed proposed = gate.read(request.getProposedTransaction(), Code.FAILED_PRECONDITION);
+        ProposalGate.refusal(proposed).ifPresent(why -> {
+            throw FirstEndorsement.failure(List.of(self.detail(why)));
+        });
+        List<String> organisations = request.getEndorsingOrganizationsList();
+        Executor inCall = Context.current().fixedContextExecutor(executor);
+        return directory
+                .of(proposed.channel(), inCall)
+                .thenCompose(endorsers -> organisations.isEmpty()
+                        ? byPolicy(proposed, endorsers)
+                        : byOrganisations(proposed, endorsers, organisations))
+                .thenApply(action -> EndorseResponse.newBuilder()
+                        .setPreparedTransaction(PreparedTransaction.of(proposed.proposal(), action))
+                        .build());
+    }
+
+    /** The client answers for its choice of organisations. */
+    private CompletableFuture<ChaincodeEndorsedAction> byOrganisations(
+            Proposed proposed, List<VisiblePeer> endorsers, List<String> organisations) {
+        Verdict<EndorsementPlan> plan =
+                EndorsementPlan.ofOrganisations(organisations, running(endorsers, proposed.chaincode()));
+        if (!plan.isAccepted()) {
+            throw GatewayErrors.of(Code.UNAVAILABLE, plan.rejection().detail());
+        }
+        return new EndorsementRound(calls, proposed, plan.value()).collect();
+    }
+
+    private static List<VisiblePeer> running(List<VisiblePeer> endorsers, String chaincode) {
+        return endorsers.stream().filter(endorser -> endorser.runs(chaincode)).toList();
+    }
+
+    private CompletableFuture<ChaincodeEndorsedAction> byPolicy(Proposed proposed, List<VisiblePeer> endorsers) {
+        return FirstEndorsement.ask(calls, proposed, candidates(proposed, endorsers))
+                .thenCompose(first -> {
+                    EndorsementPlan plan = plan(proposed, endorsers, first);
+                    EndorsementRound round = new EndorsementRound(calls, proposed, plan);
+                    round.add(first.endorser(), first.response());
+                    return round.collect();
+                });
+    }
+
+    /** The peers that may see the proposal first: those of our own organisation, if it has endorsers. */
+    private List<VisiblePeer> candidates(Proposed proposed, List<VisiblePeer> endorsers) {
+        List<VisiblePeer> own = running(endorsers, proposed.chaincode()).stream()
+                .filter(endorser -> endorser.organisation().equals(self.organisation()))
+                .toList();
+        if (!own.isEmpty()) {
+            return own;
+        }
+        if (proposed.proposal().hasTransientData()) {
+            throw GatewayErrors.of(
+                    Code.FAILED_PRECONDITION,
+                    "no endorsers found in the gateway's organization; retry specifying endorsing organization(s) to"
+                            + " protect transient data");
+        }
+        return accepted(plan(proposed, endorsers, FirstEndorsement.interestIn(proposed.chaincode()), Optional.empty()))
+                .endorsers();
+    }
+
+    private EndorsementPlan plan(Proposed proposed, List<VisiblePeer> endorsers, FirstEndorsement first) {
+        Optional<PkiId> asked = Optional.of(first.endorser().pkiId());
+        ChaincodeInterest interest = first.interest(proposed.chaincode());
+        if (!proposed.proposal().hasTransientData()) {
+            return accepted(plan(proposed, endorsers, interest, asked));
+        }
+        List<String> guarded = guarded(interest);
+        Verdict<EndorsementPlan> careful = plan(proposed, endorsers, guarding(interest), asked);
+        if (!careful.isAccepted()
+                && !guarded.isEmpty()
+                && plan(proposed, endorsers, interest, asked).isAccepted()) {
+            throw GatewayErrors.of(
+                    Code.FAILED_PRECONDITION,
+                    "requires endorsement from organisation(s) that are not in the distribution policy of the private"
+                            + " data collection(s): " + guarded + "; retry specifying trusted endorsing organizations"
+                            + " to protect transient data");
+        }
+        return accepted(careful);
+    }
+
+    /** The collections that are only written: peers that are no members could endorse that, and would see the data. */
+    private static List<String> guarded(ChaincodeInterest interest) {
+        return interest.getChaincodesList().stream()
+                .filter(ChaincodeCall::getNoPrivateReads)
+                .flatMap(call -> call.getCollectionNamesList().stream())
+                .toList();
+    }
+
+    /** The interest as if every collection were read, which only a collection's members can do. */
+    private static ChaincodeInterest guarding(ChaincodeInterest interest) {
+        ChaincodeInterest.Builder all = interest.toBuilder();
+        all.getChaincodesBuilderList().forEach(call -> call.setNoPrivateReads(false));
+        return all.build();
+    }
+
+    private Verdict<EndorsementPlan> plan(
+            Proposed proposed, List<VisiblePeer> endorsers, ChaincodeInterest interest, Optional<PkiId> first) {
+        Verdict<EndorsementPlan> plan = plans.plan(proposed.channel(), endorsers, interest);
+        return plan.isAccepted()
+                ? plan.value().among(endorsers, first)
+                : Verdict.rejected(
+                        "no-plan",
+                        "no combination of peers can be derived which satisfy the endorsement policy: "
+                                + plan.rejection().detail());
+    }
+
+    private static EndorsementPlan accepted(Verdict<EndorsementPlan> plan) {
+        if (!plan.isAccepted()) {
+            throw GatewayErrors.of(Code.FAILED_PRECONDITION, plan.rejection().detail());
+        }
+        return plan.value();
+    }
+}

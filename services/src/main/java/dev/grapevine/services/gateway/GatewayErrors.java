@@ -1,0 +1,49 @@
+package dev.grapevine.services.gateway;
+
+import com.google.protobuf.Any;
+import dev.grapevine.comm.grpc.Reasons;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+
+/** Errors in the form in which the client libraries take them apart: a code, a text, and what each node said that was asked. */
+final class GatewayErrors {
+    private GatewayErrors() {}
+
+    static StatusRuntimeException of(Status.Code code, String message) {
+        return code.toStatus().withDescription(message).asRuntimeException();
+    }
+
+    static StatusRuntimeException of(Status.Code code, String message, List<ErrorDetail> details) {
+        com.google.rpc.Status.Builder status =
+                com.google.rpc.Status.newBuilder().setCode(code.value()).setMessage(message);
+        details.forEach(detail -> status.addDetails(Any.pack(detail)));
+        return StatusProto.toStatusRuntimeException(status.build());
+    }
+
+    static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    /** Why another node has not answered, in one line. */
+    static String describe(Throwable failure) {
+        return cause(failure) instanceof StatusRuntimeException refusal
+                ? Reasons.of(refusal.getStatus())
+                : String.valueOf(cause(failure).getMessage());
+    }
+
+    /** Whatever went wrong, as an answer. */
+    static StatusRuntimeException of(Throwable failure) {
+        Throwable cause = cause(failure);
+        if (cause instanceof StatusRuntimeException refusal) {
+            return refusal;
+        }
+        return cause instanceof CancellationException
+                ? of(Status.Code.CANCELLED, "the call has ended")
+                : of(Status.Code.ABORTED, String.valueOf(cause.getMessage()));
+    }
+}

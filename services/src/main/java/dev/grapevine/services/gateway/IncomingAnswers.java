@@ -1,0 +1,84 @@
+package dev.grapevine.services.gateway;
+
+import dev.grapevine.comm.FairShare;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The answers that other nodes are sending. gRPC buffers a whole answer before delivering it. When the answers together exceed the limit, the
+ * largest answer of the node that sends most is given up, as {@link FairShare} says. Safe from any thread.
+ */
+final class IncomingAnswers {
+    private static final int SHARE_OF_HEAP = 4;
+
+    private final long limit;
+    private final Set<Answer> coming = new LinkedHashSet<>();
+    private long bytes;
+
+    /** @param limit in bytes */
+    IncomingAnswers(long limit) {
+        this.limit = limit;
+    }
+
+    /** Room for as much as a quarter of the heap. */
+    static IncomingAnswers ofProcess() {
+        return new IncomingAnswers(Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
+    }
+
+    /**
+     * Watches the answer to one call.
+     *
+     * @param giveUp ends the call
+     */
+    ClientStreamTracer.Factory watch(RemoteNode node, Runnable giveUp) {
+        return new ClientStreamTracer.Factory() {
+            @Override
+            public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
+                return new Answer(node.address(), giveUp);
+            }
+        };
+    }
+
+    private synchronized Optional<Answer> add(Answer answer, long more) {
+        coming.add(answer);
+        answer.size += more;
+        bytes += more;
+        Optional<Answer> greedy =
+                bytes > limit ? FairShare.greediest(coming, each -> each.address, each -> each.size) : Optional.empty();
+        greedy.ifPresent(this::remove);
+        return greedy;
+    }
+
+    private synchronized void remove(Answer answer) {
+        if (coming.remove(answer)) {
+            bytes -= answer.size;
+            // More of the answer may still arrive before the call has ended.
+            answer.size = 0;
+        }
+    }
+
+    private final class Answer extends ClientStreamTracer {
+        private final String address;
+        private final Runnable giveUp;
+        private long size;
+
+        Answer(String address, Runnable giveUp) {
+            this.address = address;
+            this.giveUp = giveUp;
+        }
+
+        @Override
+        public void inboundWireSize(long more) {
+            add(this, more).ifPresent(greedy -> greedy.giveUp.run());
+        }
+
+        @Override
+        public void streamClosed(Status status) {
+            remove(this);
+        }
+    }
+}

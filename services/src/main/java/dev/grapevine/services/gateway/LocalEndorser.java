@@ -1,0 +1,55 @@
+package dev.grapevine.services.gateway;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.endorser.EndorserService;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.hyperledger.fabric.protos.discovery.Peer;
+
+/**
+ * The endorser of this peer, which the gateway calls without a step over the network.
+ *
+ * @param node as clients are told of this peer
+ */
+record LocalEndorser(EndorserService service, RemoteNode node) {
+
+    static LocalEndorser of(EndorserService service, String address) {
+        return new LocalEndorser(
+                service, new RemoteNode(address, address, service.self().mspId(), List.of()));
+    }
+
+    MspId organisation() {
+        return node.organisation();
+    }
+
+    boolean is(VisiblePeer peer) {
+        return peer.pkiId().equals(service.self().pkiId());
+    }
+
+    boolean runs(ChannelId channel, String chaincode) {
+        return service.isBuiltIn(chaincode)
+                || service.applications(channel).stream()
+                        .anyMatch(here -> here.getName().equals(chaincode));
+    }
+
+    /** This peer with the chaincodes that it can run now; gossip hears of a change a moment later. */
+    VisiblePeer in(ServedChannel channel) {
+        return new VisiblePeer(
+                new NetworkMember(service.self().pkiId(), node.address(), "", ByteString.EMPTY, 0),
+                organisation(),
+                channel.chain().height(),
+                service.applications(channel.id()),
+                Peer.newBuilder().setIdentity(service.self().serialized()).build());
+    }
+
+    /** Never fails; the answer says what went wrong. */
+    CompletableFuture<EndorserAnswer> ask(UnpackedProposal proposal) {
+        return service.process(proposal).handle((response, failure) -> EndorserAnswer.of(node, response, failure));
+    }
+}

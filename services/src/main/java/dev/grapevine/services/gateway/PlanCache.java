@@ -1,0 +1,53 @@
+package dev.grapevine.services.gateway;
+
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.plan.EndorsementPlan;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
+
+/**
+ * Endorsement plans, each kept for a moment: making a plan goes through all peers and policies, and an application asks for the same few
+ * plans again and again. No plan outlives the next block, which may change a policy.
+ */
+final class PlanCache {
+    private static final Duration MEMORY = Duration.ofSeconds(1);
+    private static final int MOST = 100;
+
+    private final GatewayPorts.Planner source;
+    private final Clock clock;
+    private final Map<Question, Answer> kept = new ConcurrentHashMap<>();
+
+    private record Question(ChannelId channel, long height, ChaincodeInterest interest) {}
+
+    private record Answer(Verdict<EndorsementPlan> plan, Instant time) {}
+
+    PlanCache(GatewayPorts.Planner source, Clock clock) {
+        this.source = source;
+        this.clock = clock;
+    }
+
+    Verdict<EndorsementPlan> plan(ServedChannel channel, List<VisiblePeer> peers, ChaincodeInterest interest) {
+        Question question = new Question(channel.id(), channel.ledger().settledHeight(), interest);
+        Answer known = kept.get(question);
+        Instant now = clock.instant();
+        if (known != null && now.isBefore(known.time().plus(MEMORY))) {
+            return known.plan();
+        }
+        Answer fresh = new Answer(source.plan(channel, peers, interest), now);
+        if (kept.size() >= MOST) {
+            kept.clear();
+        }
+        if (fresh.plan().isAccepted()) {
+            kept.put(question, fresh);
+        }
+        return fresh.plan();
+    }
+}

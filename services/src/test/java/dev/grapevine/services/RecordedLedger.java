@@ -1,0 +1,131 @@
+package dev.grapevine.services;
+
+import dev.grapevine.crypto.NetworkTrust;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.chain.LedgerDirectory;
+import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.chain.ValidationSettings;
+import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.time.EventLoop;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import org.hyperledger.fabric.protos.common.Block;
+import org.jspecify.annotations.Nullable;
+
+/** A peer with the ledger of a real channel, to which a test commits block by block. */
+public final class RecordedLedger implements AutoCloseable {
+    public static final String NAME = RecordedChain.CHANNEL.name();
+    public static final List<Block> BLOCKS = RecordedChain.blocks();
+    private static final ChannelConfig CONFIG =
+            ChannelConfig.ofBlock(BLOCKS.get(0), SignatureProvider.fastest()).value();
+    private static final ValidationSettings VALIDATION =
+            new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+
+    public final ScriptedPeer peer = new ScriptedPeer();
+    public final ServedChannels channels;
+
+    private final NetworkTrust trust = new NetworkTrust(CONFIG.application()
+            .organisation(new MspId("Org1MSP"))
+            .orElseThrow()
+            .msp());
+    private final TestChain chain = new TestChain(RecordedChain.CHANNEL);
+    private final EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
+    private final ExecutorService executor = Executors.newFixedThreadPool(2);
+    private final LedgerDirectory directory;
+    private final RocksLedger stored;
+
+    /** Begins with the genesis block. */
+    public RecordedLedger(Path folder) throws IOException {
+        this(folder, null, VALIDATION);
+    }
+
+    private RecordedLedger(Path folder, @Nullable Snapshot snapshot, @Nullable ValidationSettings validation)
+            throws IOException {
+        directory = LedgerDirectory.open(folder, Meters.NONE);
+        if (snapshot == null) {
+            directory.create(RecordedChain.CHANNEL, BLOCKS.get(0).toByteString());
+        } else {
+            directory.create(snapshot, SignatureProvider.fastest());
+        }
+        stored = directory.open(RecordedChain.CHANNEL, loop, validation);
+        trust.apply(RecordedChain.CHANNEL, CONFIG, 0);
+        channels = new ServedChannels(folder);
+        channels.add(new ServedChannel(stored, executor, trust, peer));
+    }
+
+    /** A peer that has joined with the snapshot after the last block. */
+    public static RecordedLedger ofSnapshot(Path folder) throws IOException {
+        Path files = Files.createDirectories(folder.resolve("snapshot"));
+        for (var file : RecordedChain.snapshot().entrySet()) {
+            Files.write(files.resolve(file.getKey()), file.getValue().toByteArray());
+        }
+        return new RecordedLedger(folder.resolve("ledgers"), Snapshot.open(files), VALIDATION);
+    }
+
+    /** A peer that keeps blocks only. */
+    public static RecordedLedger withoutState(Path folder) throws IOException {
+        return new RecordedLedger(folder, null, null);
+    }
+
+    /** Commits blocks up to this height and waits for their verdicts. */
+    public void commit(int height) {
+        CompletableFuture<Boolean> settled = new CompletableFuture<>();
+        Runnable check = () -> {
+            if (stored.settledHeight() == height) {
+                settled.complete(true);
+            }
+        };
+        Runnable unsubscribe = stored.onChange(check);
+        for (Block block : BLOCKS.subList((int) stored.chain().height(), height)) {
+            stored.append(chain.signed(block), failure -> {
+                if (failure != null) {
+                    settled.completeExceptionally(failure);
+                }
+            });
+        }
+        check.run();
+        settled.orTimeout(60, TimeUnit.SECONDS).join();
+        unsubscribe.run();
+    }
+
+    /** Puts the same configuration in force under a later sequence. */
+    public void reconfigure() {
+        trust.apply(
+                RecordedChain.CHANNEL,
+                ChannelConfig.of(
+                                RecordedChain.CHANNEL,
+                                CONFIG.message().toBuilder()
+                                        .setSequence(CONFIG.sequence() + 1)
+                                        .build(),
+                                SignatureProvider.fastest())
+                        .value(),
+                0);
+    }
+
+    /** The id of a transaction that is in the channel, sooner or later. */
+    public static String id(int block, int index) {
+        return TransactionParser.id(BLOCKS.get(block).getData().getData(index)).toStringUtf8();
+    }
+
+    @Override
+    public void close() {
+        stored.close();
+        directory.close();
+        loop.close();
+        executor.shutdownNow();
+    }
+}

@@ -1,0 +1,132 @@
+package dev.grapevine.services;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.services.AccessControl.LocalRole;
+import dev.grapevine.services.endorser.ApplicationChaincodes;
+import dev.grapevine.state.CatchUpProgress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.discovery.Peer;
+import org.hyperledger.fabric.protos.gossip.Chaincode;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.Response;
+
+/**
+ * The rest of a peer, as a test of its services scripts it. Callers say what they are: "admin", "member" or "reader"; everybody but the
+ * stranger may use a channel.
+ */
+public final class ScriptedPeer implements ChannelAdministration, AccessControl, VisiblePeers, ApplicationChaincodes {
+    public static final PkiId LEADER = new PkiId(ByteString.copyFromUtf8("who leads"));
+
+    /** The resources of channels that callers have asked for. */
+    public final List<String> resources = new CopyOnWriteArrayList<>();
+
+    public final Set<String> joined = new ConcurrentSkipListSet<>(Set.of(RecordedChain.CHANNEL.name()));
+    public final List<VisiblePeer> inChannel = new CopyOnWriteArrayList<>();
+    public final List<VisiblePeer> all = new CopyOnWriteArrayList<>();
+    public volatile String stranger = "stranger";
+    public volatile Optional<CatchUpProgress> catchUp = Optional.empty();
+    private volatile Optional<Path> joiningWith = Optional.empty();
+
+    /** A peer whose id and identity are its address. */
+    public static VisiblePeer visible(String address, MspId organisation, long height, Chaincode... chaincodes) {
+        ByteString name = ByteString.copyFromUtf8(address);
+        return new VisiblePeer(
+                new NetworkMember(new PkiId(name), address, "", ByteString.EMPTY, 0),
+                organisation,
+                height,
+                List.of(chaincodes),
+                Peer.newBuilder().setIdentity(name).build());
+    }
+
+    @Override
+    public CompletableFuture<List<VisiblePeer>> all() {
+        return CompletableFuture.completedFuture(List.copyOf(all));
+    }
+
+    @Override
+    public CompletableFuture<List<VisiblePeer>> inChannel(ChannelId channel) {
+        return CompletableFuture.completedFuture(List.copyOf(inChannel));
+    }
+
+    @Override
+    public List<Chaincode> in(ChannelId channel) {
+        return List.of();
+    }
+
+    @Override
+    public CompletableFuture<ProposalResponse> endorse(UnpackedProposal proposal) {
+        return CompletableFuture.completedFuture(ProposalResponse.newBuilder()
+                .setResponse(Response.newBuilder()
+                        .setStatus(500)
+                        .setMessage("chaincode " + proposal.chaincode() + " is not available"))
+                .build());
+    }
+
+    @Override
+    public Optional<Leadership> leadership(ChannelId channel) {
+        return Optional.of(new Leadership(new MspId("Org1MSP"), Optional.of(LEADER), false));
+    }
+
+    @Override
+    public Optional<CatchUpProgress> catchUp(ChannelId channel) {
+        return catchUp;
+    }
+
+    @Override
+    public CompletableFuture<Verdict<ChannelId>> join(Path snapshot) {
+        joiningWith = Optional.of(snapshot);
+        return snapshot.endsWith("damaged")
+                ? CompletableFuture.completedFuture(Verdict.rejected("bad-snapshot", "it is damaged"))
+                : CompletableFuture.completedFuture(Verdict.accepted(new ChannelId("snapshot")));
+    }
+
+    @Override
+    public Optional<Path> joiningWith() {
+        return joiningWith;
+    }
+
+    @Override
+    public Verdict<ChannelId> join(Block configBlock) {
+        String name = "joined-" + configBlock.getHeader().getNumber();
+        return joined.add(name)
+                ? Verdict.accepted(new ChannelId(name))
+                : Verdict.rejected("joined-already", "ledger [" + name + "] already exists");
+    }
+
+    @Override
+    public Verdict<ChannelId> leave(ChannelId channel) {
+        return joined.remove(channel.name()) ? Verdict.accepted(channel) : Verdict.rejected(NOT_JOINED, channel.name());
+    }
+
+    @Override
+    public Optional<Rejection> checkLocal(LocalRole role, SignedData caller) {
+        String is = caller.identity().toStringUtf8();
+        boolean member = is.equals("member") || is.equals("reader");
+        boolean may = is.equals("admin") || (member && role == LocalRole.MEMBER);
+        return may ? Optional.empty() : Optional.of(new Rejection("not-" + role, is + " is none"));
+    }
+
+    @Override
+    public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
+        resources.add(resource);
+        return caller.identity().toStringUtf8().equals(stranger)
+                ? Optional.of(new Rejection("not-a-reader", stranger + " is no reader"))
+                : Optional.empty();
+    }
+}
