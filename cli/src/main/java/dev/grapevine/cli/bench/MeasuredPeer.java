@@ -9,7 +9,10 @@ import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.PeerStatus;
 import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.simulation.bench.Ports;
 import dev.grapevine.simulation.bench.ProcessLoad;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,25 +26,24 @@ final class MeasuredPeer implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 300;
     private static final long LOOK_NANOS = 25_000_000;
 
-    private final ValidChain chain;
+    private final ValidChains chain;
     private final Path own;
     private final NodeProcess process;
     private final int port;
     private final int operations;
 
     /**
-     * Starts the peer.
+     * Starts it.
      *
-     * @param command the program and its arguments
-     * @param ports three free ports
+     * @param command what it is started with
      * @param data a new folder for its ledger
      */
-    MeasuredPeer(ValidChain chain, List<String> command, List<Integer> ports, Path data) {
+    MeasuredPeer(ValidChains chain, List<String> command, Path data) throws IOException {
         this.chain = chain;
         this.own = chain.material().peer(1, 0);
-        this.port = ports.get(0);
-        this.operations = ports.get(1);
-        this.process = new NodeProcess("the peer", command, variables(data, ports.get(2)), data.resolve("log"));
+        this.port = Ports.free();
+        this.operations = Ports.free();
+        this.process = new NodeProcess("the peer", command, variables(data, Ports.free()), data.resolve("log"));
         process.start();
     }
 
@@ -73,18 +75,18 @@ final class MeasuredPeer implements AutoCloseable {
                 .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
     }
 
-    /** Has the peer join the channel as soon as it answers. */
-    void join() {
+    /** Has it join the channel as soon as it answers. */
+    void join(ChannelId channel) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (true) {
             try (Connection connection = connect()) {
-                new PeerClient(connection).join(Input.read(chain.genesis()));
+                new PeerClient(connection).join(Input.read(chain.genesis(channel)));
                 return;
             } catch (CommandFailure e) {
                 if (!process.isAlive() || System.nanoTime() > end) {
                     throw new CommandFailure("the peer does not join the channel; it said:\n" + process.lastWords(), e);
                 }
-                pause();
+                pause(1);
             }
         }
     }
@@ -94,25 +96,23 @@ final class MeasuredPeer implements AutoCloseable {
                 "localhost:" + port, chain.user("Admin"), new TlsFiles(own.resolve("tls/ca.crt"), null, null));
     }
 
-    /** Whether the peer has found all transactions of a block valid. */
+    /** Whether it has found all transactions of a block valid. */
     boolean hasValidated(long block) {
         try (Connection connection = connect()) {
             ByteString codes = new PeerClient(connection)
-                    .block(ValidChain.CHANNEL.name(), block)
+                    .block(ValidChains.FIRST.name(), block)
                     .getMetadata()
                     .getMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE);
             return codes.equals(ByteString.copyFrom(new byte[codes.size()]));
         }
     }
 
-    /** How many blocks the peer has committed; 0 if it does not answer. */
-    long height() {
+    /** The blocks that the peer has committed in all its channels; 0 if it does not answer. */
+    long blocks() {
         if (!process.isAlive()) {
             throw new CommandFailure("the peer has ended; it said:\n" + process.lastWords());
         }
-        return PeerStatus.of(operations, ValidChain.CHANNEL.name())
-                .map(PeerStatus::height)
-                .orElse(0L);
+        return PeerStatus.blocksOfAllChannels(operations);
     }
 
     /** Starts to measure the load of the process. */
@@ -120,9 +120,15 @@ final class MeasuredPeer implements AutoCloseable {
         return new ProcessLoad(process.handle());
     }
 
-    /** Lets some time pass between two looks at the peer. */
-    static void pause() {
-        LockSupport.parkNanos(LOOK_NANOS);
+    /** Stops the peer in good order, and starts it again on its folder. */
+    void restart() {
+        process.stop();
+        process.start();
+    }
+
+    /** Lets some multiple of 25 ms pass between two looks at the peer. */
+    static void pause(int times) {
+        LockSupport.parkNanos(times * LOOK_NANOS);
     }
 
     @Override

@@ -8,6 +8,8 @@ import java.util.Map;
 
 /** How many transactions a peer has committed in what time, by the peer's own report. */
 final class ValidationSpeed {
+    static final int BLOCK_TRANSACTIONS = 400;
+
     /** So many transactions from the first on are reported apart: a virtual machine is slow at first. */
     private static final List<Integer> BEGINNINGS = List.of(20_000, 50_000);
 
@@ -19,27 +21,27 @@ final class ValidationSpeed {
      * @param height blocks of the chain that it reads
      */
     static Map<String, Object> of(MeasuredPeer peer, long height) {
-        long first = peer.height();
+        long first = peer.blocks();
         while (first < 2) {
-            MeasuredPeer.pause();
-            first = peer.height();
+            MeasuredPeer.pause(1);
+            first = peer.blocks();
         }
         ProcessLoad load = peer.load();
         Map<String, Object> figures = new LinkedHashMap<>();
         Map<String, Object> beginnings = new LinkedHashMap<>();
         long now = first;
         while (now < height) {
-            MeasuredPeer.pause();
-            now = peer.height();
+            MeasuredPeer.pause(1);
+            now = peer.blocks();
             for (int beginning : BEGINNINGS) {
-                long done = (now - first) * ValidChain.BLOCK_TRANSACTIONS;
+                long done = (now - first) * BLOCK_TRANSACTIONS;
                 if (done >= beginning) {
                     beginnings.computeIfAbsent("first_" + beginning, name -> figures(load, done));
                 }
             }
         }
-        figures.put("transactions", (height - first) * ValidChain.BLOCK_TRANSACTIONS);
-        figures.putAll(figures(load, (height - first) * ValidChain.BLOCK_TRANSACTIONS));
+        figures.put("transactions", (height - first) * BLOCK_TRANSACTIONS);
+        figures.putAll(figures(load, (height - first) * BLOCK_TRANSACTIONS));
         figures.put("peak_mib", load.peakMebibytes());
         figures.putAll(beginnings);
         figures.put("other_cpu_s", load.otherSeconds());

@@ -15,22 +15,32 @@ import java.util.Optional;
  * @param members other peers it sees in the channel
  */
 public record PeerStatus(long height, boolean leader, int members) {
+    private static final String HEIGHT = "ledger_blockchain_height";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
     /** Asks; empty if it does not answer. */
     public static Optional<PeerStatus> of(int operationsPort, String channel) {
+        String label = '"' + channel + '"';
+        return metrics(operationsPort)
+                .map(metrics -> new PeerStatus(
+                        sum(metrics, HEIGHT, label), sum(metrics, "gossip_leader_election_leader", label) > 0, (int)
+                                sum(metrics, "gossip_membership_total_peers_known", label)));
+    }
+
+    /** The sum of the heights of a peer's channels; 0 if the peer does not answer. */
+    public static long blocksOfAllChannels(int operationsPort) {
+        return metrics(operationsPort).map(metrics -> sum(metrics, HEIGHT, "")).orElse(0L);
+    }
+
+    private static Optional<String> metrics(int operationsPort) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operationsPort + "/metrics"))
                 .timeout(TIMEOUT)
                 .build();
         try {
-            String metrics =
-                    HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
-            return Optional.of(new PeerStatus(
-                    (long) value(metrics, channel, "ledger_blockchain_height"),
-                    value(metrics, channel, "gossip_leader_election_leader") > 0,
-                    (int) value(metrics, channel, "gossip_membership_total_peers_known")));
+            return Optional.of(
+                    HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body());
         } catch (IOException notThere) {
             return Optional.empty();
         } catch (InterruptedException e) {
@@ -39,11 +49,10 @@ public record PeerStatus(long height, boolean leader, int members) {
         }
     }
 
-    private static double value(String metrics, String channel, String name) {
-        return metrics.lines()
-                .filter(line -> line.startsWith(name + "{") && line.contains("\"" + channel + "\""))
+    private static long sum(String metrics, String name, String label) {
+        return (long) metrics.lines()
+                .filter(line -> line.startsWith(name + "{") && line.contains(label))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                .findFirst()
-                .orElse(0);
+                .sum();
     }
 }

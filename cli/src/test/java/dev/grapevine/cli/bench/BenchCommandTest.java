@@ -2,10 +2,13 @@ package dev.grapevine.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
 import java.io.File;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 @Timeout(120)
 class BenchCommandTest {
@@ -33,15 +36,32 @@ class BenchCommandTest {
 
     @Test
     void aPeerOfItsOwnProcessCommitsAChainOfValidTransactions() {
+        assertThat(measured("bench", "validate", "--transactions", "1", "--json")
+                        .get("peak_mib")
+                        .asDouble())
+                .isPositive();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aPeerOfItsOwnProcessFillsSeveralChannelsAndOpensThemAgain() {
+        JsonNode figures = measured("bench", "channels", "--channels", "2", "--blocks", "1", "--json");
+
+        assertThat(figures.get("channels").asInt()).isEqualTo(2);
+        assertThat(figures.get("empty_kib_each").asInt()).isBetween(1, 2048);
+        assertThat(figures.get("peak_handles").asInt()).isPositive();
+    }
+
+    private static JsonNode measured(String... arguments) {
         String path = System.getProperty("java.class.path");
         // The node wants the log of the command, not that of the tests.
         System.setProperty(
                 "java.class.path",
                 path.replaceAll("[^" + File.pathSeparator + "]*slf4j-nop[^" + File.pathSeparator + "]*", ""));
-        CommandRun run = CommandRun.of("bench", "validate", "--transactions", "1", "--json");
+        CommandRun run = CommandRun.of(arguments);
         System.setProperty("java.class.path", path);
 
         assertThat(run.exitCode()).as(run.err()).isZero();
-        assertThat(run.json().get("peak_mib").asDouble()).isPositive();
+        return run.json();
     }
 }

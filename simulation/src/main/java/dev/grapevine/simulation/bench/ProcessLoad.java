@@ -95,6 +95,12 @@ public final class ProcessLoad {
         return Long.parseLong(words("/proc/self/status", "VmRSS:").get(1)) / KIB_PER_MIB;
     }
 
+    /** The files and sockets that the process has open now. */
+    public int handles() {
+        String[] open = Path.of("/proc/" + process.pid() + "/fd").toFile().list();
+        return open == null ? 0 : open.length;
+    }
+
     /** Most resident memory that the process has had. */
     public double peakMebibytes() {
         return Long.parseLong(

@@ -6,6 +6,7 @@ import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.BlockSigner;
+import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.NetworkMaterial;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
@@ -25,37 +26,55 @@ import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
 
 /**
- * A channel of two organisations whose blocks hold nothing but valid transactions, with all keys, in a folder: block 0 is the genesis
- * block, block 1 defines the chaincode, and each that follows has {@value #BLOCK_TRANSACTIONS} transactions. Each of these transactions reads a key
- * that does not exist, and writes some keys of its own with random values of {@value #VALUE_BYTES} bytes.
+ * Channels of two organisations whose blocks hold nothing but valid transactions, with all keys, in a folder. Block 0 is the genesis
+ * block and block 1 defines the chaincode. Each later transaction reads a key that does not exist, and writes keys of its own.
  */
-record ValidChain(Path folder, NetworkMaterial material) {
-    static final ChannelId CHANNEL = new ChannelId("measured");
-    static final int BLOCK_TRANSACTIONS = 400;
-    private static final int VALUE_BYTES = 200;
+record ValidChains(Path folder, NetworkMaterial material) {
+    static final ChannelId FIRST = new ChannelId("measured");
     private static final SignatureProvider PROVIDER = SignatureProvider.fastest();
 
-    ValidChain(Path folder) {
+    /**
+     * The blocks of a channel after the first two.
+     *
+     * @param transactions in each block
+     * @param writes keys that each transaction writes, with random values of {@code valueBytes}
+     */
+    record Load(long blocks, int transactions, int writes, int valueBytes) {}
+
+    ValidChains(Path folder) {
         this(folder, new NetworkMaterial(folder));
     }
 
-    /** Whether the chain has been made already. */
-    boolean exists() {
-        return Files.exists(genesis());
+    boolean exist() {
+        return Files.exists(genesis(FIRST));
+    }
+
+    List<ChannelId> channels() {
+        return IntStream.iterate(0, number -> number + 1)
+                .mapToObj(ValidChains::channel)
+                .takeWhile(channel -> Files.exists(genesis(channel)))
+                .toList();
+    }
+
+    private static ChannelId channel(int number) {
+        return number == 0 ? FIRST : new ChannelId(FIRST.name() + number);
     }
 
     /**
-     * Makes the chain.
+     * Makes keys and chains; the first channel comes last, so that {@link #exist} is not true of half the work.
      *
-     * @param port where its ordering node will listen
-     * @param transactions how many there will be at least
-     * @param writes keys that each transaction writes
+     * @param port where the ordering node will listen
      */
-    void make(int port, long transactions, int writes) {
+    void make(int port, int channels, Load load) {
         try {
-            Block genesis = GenesisBlock.of(material.generate(CHANNEL, 2, 1, "localhost:" + port));
-            DevelopmentOrderer.store(ordererData(), CHANNEL, new Blocks(genesis, transactions, writes));
-            Files.write(genesis(), genesis.toByteArray());
+            ChannelProfile first = material.generate(FIRST, 2, 1, "localhost:" + port);
+            for (int number = channels - 1; number >= 0; number--) {
+                ChannelId channel = channel(number);
+                Block genesis = GenesisBlock.of(
+                        ChannelProfile.of(channel, first.application(), first.orderers(), first.createdAt()));
+                DevelopmentOrderer.store(ordererData(), channel, new Blocks(channel, genesis, load));
+                Files.write(genesis(channel), genesis.toByteArray());
+            }
         } catch (IOException e) {
             throw new CommandFailure("cannot write below " + folder, e);
         }
@@ -64,22 +83,20 @@ record ValidChain(Path folder, NetworkMaterial material) {
     /** The blocks one after the other, each made when it is asked for, on all processors. */
     private final class Blocks implements Iterator<Block> {
         private final BlockSigner signer = new BlockSigner(orderer());
-        private final DefinedChaincode chaincode =
-                new DefinedChaincode(CHANNEL, "assets", user("User1"), List.of(identity(1), identity(2)));
-        private final int writes;
-        private final long height;
+        private final DefinedChaincode chaincode;
+        private final Load load;
         private Block last;
         private long next;
 
-        Blocks(Block genesis, long transactions, int writes) {
+        Blocks(ChannelId channel, Block genesis, Load load) {
+            this.chaincode = new DefinedChaincode(channel, "assets", user("User1"), List.of(identity(1), identity(2)));
             this.last = genesis;
-            this.writes = writes;
-            this.height = 2 + (transactions + BLOCK_TRANSACTIONS - 1) / BLOCK_TRANSACTIONS;
+            this.load = load;
         }
 
         @Override
         public boolean hasNext() {
-            return next < height;
+            return next < 2 + load.blocks();
         }
 
         @Override
@@ -87,7 +104,7 @@ record ValidChain(Path folder, NetworkMaterial material) {
             if (next > 0) {
                 List<ByteString> entries = next == 1
                         ? List.of(chaincode.definition().toByteString())
-                        : IntStream.range(0, BLOCK_TRANSACTIONS)
+                        : IntStream.range(0, load.transactions())
                                 .parallel()
                                 .mapToObj(number -> transaction())
                                 .toList();
@@ -99,8 +116,8 @@ record ValidChain(Path folder, NetworkMaterial material) {
 
         private ByteString transaction() {
             ChaincodeChanges changes = chaincode.changes().read(newKey(), null);
-            for (int write = 0; write < writes; write++) {
-                byte[] value = new byte[VALUE_BYTES];
+            for (int write = 0; write < load.writes(); write++) {
+                byte[] value = new byte[load.valueBytes()];
                 ThreadLocalRandom.current().nextBytes(value);
                 changes.write(newKey(), ByteString.copyFrom(value));
             }
@@ -112,8 +129,8 @@ record ValidChain(Path folder, NetworkMaterial material) {
         }
     }
 
-    Path genesis() {
-        return folder.resolve("genesis.block");
+    Path genesis(ChannelId channel) {
+        return folder.resolve(channel.equals(FIRST) ? "genesis.block" : channel.name() + ".block");
     }
 
     /** Where the ordering node keeps the chain. */
@@ -135,7 +152,7 @@ record ValidChain(Path folder, NetworkMaterial material) {
 
     /** Where its ordering node has to listen: peers learn that from the genesis block. */
     Endpoint endpoint() {
-        Block genesis = Input.block(genesis());
+        Block genesis = Input.block(genesis(FIRST));
         return ChannelConfig.ofBlock(genesis, PROVIDER)
                 .value()
                 .orderer()
