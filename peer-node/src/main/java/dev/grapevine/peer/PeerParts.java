@@ -5,6 +5,7 @@ import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.ledger.chain.LedgerDirectory;
 import dev.grapevine.ledger.chain.PrivateDataSettings;
 import dev.grapevine.ledger.chain.ValidationSettings;
+import dev.grapevine.node.MemberPorts;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeParts;
 import dev.grapevine.node.NodeResources;
@@ -80,14 +81,16 @@ final class PeerParts implements NodeParts {
 
     private PeerPorts ports(ConfiguredTrust trust, GrpcTransport transport) {
         Optional<NodeOptions.Tls> tls = options.node().tls();
+        MemberPorts member = runtime.ports(transport);
         return new PeerPorts(
-                runtime.ports(transport),
+                member,
                 trust,
                 new GrpcOrdererStreams(
                         runtime.loop(),
                         resources.network(),
                         ordererTls(tls),
-                        options.settings().deliver()),
+                        options.settings().deliver(),
+                        member.memory()),
                 roots -> tls.ifPresent(secured -> transport.updateTrust(secured.trust(roots))),
                 tls.filter(NodeOptions.Tls::clientAuthRequired)
                         .map(secured -> secured.client().hash())

@@ -178,7 +178,11 @@ class OrdererServerTest {
                 identity(org, peer),
                 tls(peer).hash(),
                 new GrpcOrdererStreams(
-                        loop, resources.network(), OrdererTls.mutual(tls(peer).keyManager()), settings),
+                        loop,
+                        resources.network(),
+                        OrdererTls.mutual(tls(peer).keyManager()),
+                        settings,
+                        MemoryBudget.AMPLE),
                 new SharedBytes(MemoryBudget.AMPLE),
                 Meters.NONE,
                 new RejectionLog(loop, Meters.NONE));

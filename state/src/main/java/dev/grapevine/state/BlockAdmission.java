@@ -27,6 +27,9 @@ final class BlockAdmission {
     private final ChannelHalt halt;
     private final Meters.Gauge size;
     private final List<Waiting> waiting = new ArrayList<>();
+    /** The callbacks of streams whose last block is admitted, and which may not bring the next one yet. */
+    private final List<Runnable> heldBack = new ArrayList<>();
+
     private Runnable onGap = () -> {};
 
     BlockAdmission(
@@ -109,16 +112,24 @@ final class BlockAdmission {
     /** Admits waiting blocks of the stream, as far as there is room. Call it when blocks have left the buffer. */
     void roomMade() {
         size.set(buffer.size());
-        List<Runnable> admitted = new ArrayList<>();
         for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
             Waiting next = each.next();
             if (fits(next.block())) {
                 each.remove();
-                admitted.add(next.whenRoom());
+                heldBack.add(next.whenRoom());
                 context.scheduler().attempt(() -> push(next.block()));
             }
         }
-        admitted.forEach(context.scheduler()::attempt);
+        releaseStreams();
+    }
+
+    /** While the node's memory is used up, a channel has one block at a time: a hundred busy channels then hold a hundred blocks. */
+    private void releaseStreams() {
+        if (context.waiting().limit(0) > 0 || pipeline.isIdle()) {
+            List<Runnable> released = List.copyOf(heldBack);
+            heldBack.clear();
+            released.forEach(context.scheduler()::attempt);
+        }
     }
 
     private boolean admit(Waiting candidate) {
@@ -126,7 +137,8 @@ final class BlockAdmission {
             return false;
         }
         push(candidate.block());
-        candidate.whenRoom().run();
+        heldBack.add(candidate.whenRoom());
+        releaseStreams();
         return true;
     }
 

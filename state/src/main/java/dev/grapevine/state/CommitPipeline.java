@@ -114,6 +114,11 @@ final class CommitPipeline {
         }
     }
 
+    /** Whether the ledger has no block that is not durable yet. */
+    boolean isIdle() {
+        return inFlight.isEmpty();
+    }
+
     private boolean canTake() {
         Given last = inFlight.peekLast();
         return !waiting

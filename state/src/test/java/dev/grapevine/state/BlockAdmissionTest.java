@@ -3,6 +3,7 @@ package dev.grapevine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,19 @@ class BlockAdmissionTest {
 
         assertThat(welcomed).hasSize(43);
         assertThat(peer.height()).isEqualTo(44);
+    }
+
+    @Test
+    void asksForTheNextBlockOnlyWhenTheLastIsDurableWhileOtherChannelsHaveAllTheMemory() {
+        Peer peer = network.peer("peer", 1);
+        peer.waiting.take(MemoryBudget.AMPLE.ofEachKind());
+
+        peer.pipeline.addDelivered(network.chain.block(1), () -> welcomed.add(1));
+        assertThat(welcomed).isEmpty();
+
+        network.time.runFor(Duration.ofMillis(100));
+        assertThat(peer.height()).isEqualTo(2);
+        assertThat(welcomed).containsExactly(1);
     }
 
     @Test

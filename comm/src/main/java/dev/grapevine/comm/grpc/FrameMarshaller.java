@@ -13,8 +13,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /** Frames as they are: nothing is serialised again on its way out, nothing parsed on Netty's threads on its way in. */
-final class FrameMarshaller implements MethodDescriptor.Marshaller<ByteString> {
-    static final FrameMarshaller INSTANCE = new FrameMarshaller();
+public final class FrameMarshaller implements MethodDescriptor.Marshaller<ByteString> {
+    public static final FrameMarshaller INSTANCE = new FrameMarshaller();
 
     private FrameMarshaller() {}
 

@@ -16,8 +16,10 @@ import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
  * IllegalStateException} once the ledger is closed.
  */
 public final class Chain {
-    /** How far back a chain is checked when it is opened. */
+    /** How far back a chain is checked when it is opened: so many blocks, or fewer large ones, so that a start does not read gigabytes. */
     private static final int TAIL = 16;
+
+    private static final int TAIL_BYTES = 1 << 20;
 
     private final ChainStore store;
     private volatile Tip tip;
@@ -33,8 +35,10 @@ public final class Chain {
             return store.base().tip();
         }
         long height = last.get() + 1;
-        new ChainAudit(store).run(Math.max(store.base().height(), height - TAIL), height);
-        Block block = store.parse(last.get(), store.block(last.get()).orElseThrow());
+        ByteString stored = store.block(last.get()).orElseThrow();
+        int tail = Math.min(TAIL, 1 + TAIL_BYTES / Math.max(1, stored.size()));
+        new ChainAudit(store).run(Math.max(store.base().height(), height - tail), height);
+        Block block = store.parse(last.get(), stored);
         return new Tip(height, BlockHash.ofHeader(block.getHeader()));
     }
 

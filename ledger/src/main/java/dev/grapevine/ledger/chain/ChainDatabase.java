@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -186,11 +187,15 @@ abstract class ChainDatabase implements AutoCloseable {
     /** Writes a change. Not durable before {@link #sync}. */
     void write(Change change) {
         use(open -> {
+            Semaphore writers = DatabaseMemory.ofProcess().batches();
+            writers.acquireUninterruptibly();
             try (WriteBatch batch = new WriteBatch();
                     WriteOptions unsynced = new WriteOptions()) {
                 change.put(open, batch);
                 open.db().write(unsynced, batch);
                 return null;
+            } finally {
+                writers.release();
             }
         });
     }

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.chain;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.rocksdb.Cache;
 import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
@@ -15,7 +16,7 @@ import org.rocksdb.WriteBufferManager;
 final class DatabaseMemory {
     private static final long MIB = 1L << 20;
     private static final long LEAST_CACHE = 64 * MIB;
-    private static final long MOST_CACHE = 192 * MIB;
+    private static final long MOST_CACHE = 128 * MIB;
     private static final int SHARE_OF_HEAP = 4;
 
     /** Databases that write tables at the same time: they wait for the disk most of the time. */
@@ -24,17 +25,19 @@ final class DatabaseMemory {
     private final Cache cache;
     private final WriteBufferManager writeBuffers;
     private final Unwritten unwritten;
+    private final Semaphore batches =
+            new Semaphore(Math.max(WRITERS, Runtime.getRuntime().availableProcessors()), true);
 
     private DatabaseMemory(long bytes) {
         this.cache = new LRUCache(bytes);
-        this.unwritten = new Unwritten(bytes / 2 * 3);
+        this.unwritten = new Unwritten(bytes);
         // RocksDB itself would have the database write that is written to, again and again, while idle ones keep what
         // they have.
         this.writeBuffers = new WriteBufferManager(2 * bytes, cache);
         Env.getDefault().setBackgroundThreads(WRITERS, Priority.HIGH);
     }
 
-    /** A cache of a quarter of the heap's limit, but 64 MiB at least and 192 at most. */
+    /** A cache of a quarter of the heap's limit, but 64 MiB at least and 128 at most. */
     static DatabaseMemory ofProcess() {
         return OfProcess.MEMORY;
     }
@@ -51,6 +54,11 @@ final class DatabaseMemory {
 
     WriteBufferManager writeBuffers() {
         return writeBuffers;
+    }
+
+    /** Permits for putting a write batch together. A batch takes several times its block's size, and each channel has a thread that writes. */
+    Semaphore batches() {
+        return batches;
     }
 
     Unwritten unwritten() {

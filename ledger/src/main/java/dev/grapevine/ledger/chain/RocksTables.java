@@ -45,8 +45,7 @@ final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
     private final DBOptions options = trackingLogs()
             .setCreateMissingColumnFamilies(true)
             // The log stays in this process until it is flushed and synced in one go: no write reaches the disk twice,
-            // and
-            // whoever forgot the sync would lose blocks to a mere SIGKILL, not only to a power cut.
+            // and a forgotten sync would lose blocks to a mere SIGKILL, not only to a power cut.
             .setManualWalFlush(true)
             // A power cut spoils what was not synced, wherever in the log. The chain's noted height tells whether
             // all synced blocks survived.

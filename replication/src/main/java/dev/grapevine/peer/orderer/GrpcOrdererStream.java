@@ -1,6 +1,7 @@
 package dev.grapevine.peer.orderer;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.time.Alarm;
@@ -22,7 +23,7 @@ import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 final class GrpcOrdererStream implements OrdererStream {
     private static final MethodDescriptor<Envelope, ByteString> DELIVER =
             AtomicBroadcastGrpc.getDeliverMethod().toBuilder(
-                            AtomicBroadcastGrpc.getDeliverMethod().getRequestMarshaller(), new RawMarshaller())
+                            AtomicBroadcastGrpc.getDeliverMethod().getRequestMarshaller(), FrameMarshaller.INSTANCE)
                     .build();
 
     private final ManagedChannel channel;

@@ -3,6 +3,7 @@ package dev.grapevine.peer.orderer;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
@@ -11,28 +12,50 @@ import dev.grapevine.state.deliver.DeliverConfig;
 import io.grpc.ManagedChannel;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Envelope;
 
-/**
- * Opens Deliver streams over gRPC. Each has a connection of its own, as a stream lives for hours and ends with its connection.
- *
- * @param loop where listeners are told
- * @param network Netty's threads, shared with the rest of the node and not closed here
- */
-public record GrpcOrdererStreams(Scheduler loop, NettyThreads network, OrdererTls tls, DeliverConfig config)
-        implements OrdererStream.Source {
+/** Opens Deliver streams over gRPC. Each has a connection of its own, as a stream lives for hours and ends with its connection. On the loop only. */
+public final class GrpcOrdererStreams implements OrdererStream.Source {
     /** Largest message taken, in bytes; Fabric's. */
     private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 
-    /** The bytes that an ordering node may send ahead of our reading: a few blocks of usual size. */
-    private static final int FLOW_CONTROL_WINDOW = 4 * 1024 * 1024;
+    /** The bytes that an ordering node may send ahead of our reading: a few blocks of usual size, less where many streams are open. */
+    private static final int MAX_WINDOW = 4 << 20;
+
+    private static final int MIN_WINDOW = 128 << 10;
+
+    /** The part of the memory for messages being read that the windows of all streams divide among them. */
+    private static final int SHARE_OF_MEMORY = 8;
+
+    private final Scheduler loop;
+    private final NettyThreads network;
+    private final OrdererTls tls;
+    private final DeliverConfig config;
+    private final MemoryBudget memory;
+    private final List<ManagedChannel> open = new ArrayList<>();
+
+    /**
+     * @param loop where listeners are told
+     * @param network Netty's threads, shared with the rest of the node and not closed here
+     */
+    public GrpcOrdererStreams(
+            Scheduler loop, NettyThreads network, OrdererTls tls, DeliverConfig config, MemoryBudget memory) {
+        this.loop = loop;
+        this.network = network;
+        this.tls = tls;
+        this.config = config;
+        this.memory = memory;
+    }
 
     @Override
     public OrdererStream open(OrdererEndpoint endpoint, Envelope seek, OrdererStream.Listener listener) {
         try {
-            GrpcOrdererStream stream =
-                    new GrpcOrdererStream(channel(endpoint), endpoint, loop, config.connTimeout(), listener);
+            ManagedChannel channel = channel(endpoint);
+            open.add(channel);
+            GrpcOrdererStream stream = new GrpcOrdererStream(channel, endpoint, loop, config.connTimeout(), listener);
             stream.start(seek);
             return stream;
         } catch (GeneralSecurityException | RuntimeException e) {
@@ -56,6 +79,12 @@ public record GrpcOrdererStreams(Scheduler loop, NettyThreads network, OrdererTl
         };
     }
 
+    private int window() {
+        open.removeIf(ManagedChannel::isShutdown);
+        long share = memory.ofEachKind() / SHARE_OF_MEMORY / (open.size() + 1);
+        return (int) Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, share));
+    }
+
     private ManagedChannel channel(OrdererEndpoint endpoint) throws GeneralSecurityException {
         Endpoint address = Endpoint.parse(endpoint.address())
                 .accepted()
@@ -65,7 +94,7 @@ public record GrpcOrdererStreams(Scheduler loop, NettyThreads network, OrdererTl
                 .channelType(network.client())
                 .directExecutor()
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
-                .flowControlWindow(FLOW_CONTROL_WINDOW)
+                .flowControlWindow(window())
                 .keepAliveTime(config.keepaliveInterval().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(config.keepaliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .disableRetry()

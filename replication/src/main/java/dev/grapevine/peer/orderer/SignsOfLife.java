@@ -1,6 +1,7 @@
 package dev.grapevine.peer.orderer;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.CallOptions;
@@ -20,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SignsOfLife extends ClientStreamTracer.Factory {
     private static final MethodDescriptor<ByteString, ByteString> HEALTH =
-            MethodDescriptor.<ByteString, ByteString>newBuilder(new RawMarshaller(), new RawMarshaller())
+            MethodDescriptor.<ByteString, ByteString>newBuilder(FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
                     .setType(MethodDescriptor.MethodType.UNARY)
                     .setFullMethodName("grpc.health.v1.Health/Check")
                     .build();

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.time.EventLoop;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
@@ -194,7 +195,8 @@ class GrpcOrdererStreamsTest {
 
     private OrdererStream open(OrdererTls tls, OrdererEndpoint endpoint, Duration timeout) {
         DeliverConfig config = Changed.with(DeliverConfig.defaults(), "connTimeout", timeout);
-        return new GrpcOrdererStreams(loop, network, tls, config).open(endpoint, SEEK, new Recorder());
+        return new GrpcOrdererStreams(loop, network, tls, config, MemoryBudget.AMPLE)
+                .open(endpoint, SEEK, new Recorder());
     }
 
     private static int unusedPort() throws Exception {
