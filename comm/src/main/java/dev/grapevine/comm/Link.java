@@ -170,7 +170,7 @@ final class Link implements FrameStream.Listener {
             intake.end(frame.size());
             end("malformed");
             peer.stream().abort("malformed envelope");
-            owner.malformed(this, e.getMessage());
+            owner.malformed(this, String.valueOf(e.getMessage()));
             return;
         }
         owner.received(this, message);

@@ -14,7 +14,6 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
 
@@ -24,11 +23,11 @@ import org.hyperledger.fabric.protos.common.MSPRole;
  * it, and readers never wait.
  */
 public final class NetworkTrust implements MessageCrypto {
-    private final AtomicReference<Trust> trust;
+    private volatile Trust trust;
 
     /** @param local the MSP of the node's own organisation */
     public NetworkTrust(Msp local) {
-        this.trust = new AtomicReference<>(Trust.in(local));
+        this.trust = Trust.in(local);
     }
 
     /**
@@ -36,41 +35,40 @@ public final class NetworkTrust implements MessageCrypto {
      *
      * @param configBlock number of the block that holds it
      */
-    public void apply(ChannelId channel, ChannelConfig config, long configBlock) {
+    public synchronized void apply(ChannelId channel, ChannelConfig config, long configBlock) {
         Trust.TrustedChannel joined = new Trust.TrustedChannel(config, configBlock);
-        trust.updateAndGet(before -> before.with(channel, joined));
+        trust = trust.with(channel, joined);
     }
 
     /** Forgets a channel; identities known through it alone are unknown from now on. */
-    public void leave(ChannelId channel) {
-        trust.updateAndGet(before -> before.without(channel));
+    public synchronized void leave(ChannelId channel) {
+        trust = trust.without(channel);
     }
 
     /** The configuration in force of a joined channel. */
     public Optional<ChannelConfig> config(ChannelId channel) {
-        return trust.get().channel(channel).map(Trust.TrustedChannel::config);
+        return trust.channel(channel).map(Trust.TrustedChannel::config);
     }
 
     /** Number of the block that holds it. */
     public Optional<Long> configBlock(ChannelId channel) {
-        return trust.get().channel(channel).map(Trust.TrustedChannel::configBlock);
+        return trust.channel(channel).map(Trust.TrustedChannel::configBlock);
     }
 
     @Override
     public Verdict<ValidIdentity> validate(ByteString identity) {
-        return trust.get()
-                .validate(identity)
+        return trust.validate(identity)
                 .map(valid -> new ValidIdentity(valid.pkiId(), valid.mspId(), valid.serialized(), valid.notAfter()));
     }
 
     @Override
     public Optional<MspId> organisationOf(ByteString identity) {
-        return trust.get().deserialize(identity).map(Identity::mspId);
+        return trust.deserialize(identity).map(Identity::mspId);
     }
 
     @Override
     public boolean verify(ByteString identity, ByteString signature, ByteString payload) {
-        Trust now = trust.get();
+        Trust now = trust;
         Verdict<Identity> valid = now.validate(identity);
         if (!valid.isAccepted()) {
             return false;
@@ -90,15 +88,12 @@ public final class NetworkTrust implements MessageCrypto {
     @Override
     public boolean verifyByChannel(ChannelId channel, ByteString identity, ByteString signature, ByteString payload) {
         SignedData signed = new SignedData(identity, payload, signature);
-        return trust.get()
-                .channel(channel)
-                .filter(joined -> maySign(joined, signed))
-                .isPresent();
+        return trust.channel(channel).filter(joined -> maySign(joined, signed)).isPresent();
     }
 
     @Override
     public boolean satisfies(ByteString identity, Policy policy) {
-        return satisfies(trust.get().deserialize(identity), policy);
+        return satisfies(trust.deserialize(identity), policy);
     }
 
     @Override
@@ -126,16 +121,14 @@ public final class NetworkTrust implements MessageCrypto {
 
     @Override
     public BlockVerdict verifyBlock(ChannelId channel, long number, ByteString block) {
-        return trust.get()
-                .channel(channel)
+        return trust.channel(channel)
                 .map(joined -> new BlockVerifier(joined.config(), joined.configBlock()).verify(number, block))
                 .orElseGet(() -> new BlockVerdict.Refused(unknown(channel)));
     }
 
     @Override
     public Verdict<Boolean> verifyHeader(ChannelId channel, ByteString block) {
-        return trust.get()
-                .channel(channel)
+        return trust.channel(channel)
                 .map(joined -> new BlockVerifier(joined.config(), joined.configBlock()).verifyHeader(block))
                 .orElseGet(() -> Verdict.rejected(unknown(channel)));
     }
@@ -167,7 +160,7 @@ public final class NetworkTrust implements MessageCrypto {
     }
 
     private Verdict<Identity> evaluateLocally(MSPRole.MSPRoleType role, SignedData signed) {
-        Msp local = trust.get().local();
+        Msp local = trust.local();
         MSPPrincipal principal = SignaturePolicy.role(local.id().name(), role);
         return local.deserialize(signed.identity()).then(identity -> {
             if (!identity.verify(signed.signature(), signed.data())) {

@@ -87,10 +87,11 @@ final class Repair {
         store.expire(scheduler.wallTime());
         List<PkiId> neighbours = peers.neighbours(scope);
         if (!neighbours.isEmpty()) {
-            boolean chosen = partner != null && neighbours.contains(partner);
             send(
                     PartDigest.of(Part.ALL, scheduler.random().nextLong(), store.names()),
-                    chosen ? partner : neighbours.get(scheduler.random().nextInt(neighbours.size())));
+                    partner != null && neighbours.contains(partner)
+                            ? partner
+                            : neighbours.get(scheduler.random().nextInt(neighbours.size())));
         }
         if (neighbours.isEmpty() && scheduler.nanoTime() - begun > ALONE.toNanos()) {
             caughtUp();

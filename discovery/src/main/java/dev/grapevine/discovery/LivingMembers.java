@@ -30,7 +30,7 @@ final class LivingMembers {
         if (lists == null) {
             List<NetworkMember> all = List.copyOf(members.values());
             Map<Boolean, List<NetworkMember>> divided = all.stream().collect(Collectors.partitioningBy(shares));
-            lists = new Lists(all, divided.get(true), divided.get(false));
+            lists = new Lists(all, divided.getOrDefault(true, List.of()), divided.getOrDefault(false, List.of()));
         }
         return lists;
     }

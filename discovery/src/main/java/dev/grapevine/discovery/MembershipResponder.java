@@ -73,7 +73,7 @@ record MembershipResponder(
                             ? Verdict.accepted(alive)
                             : Verdict.rejected("spoofed-request", "the request speaks for " + alive.pkiId()));
         } catch (MalformedMessageException e) {
-            return Verdict.rejected("malformed-request", e.getMessage());
+            return Verdict.rejected("malformed-request", String.valueOf(e.getMessage()));
         }
     }
 

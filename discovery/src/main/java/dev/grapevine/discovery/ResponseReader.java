@@ -83,7 +83,7 @@ record ResponseReader(
         try {
             return Alive.read(ports.messages().of(element));
         } catch (MalformedMessageException e) {
-            return Verdict.rejected("malformed-response-element", e.getMessage());
+            return Verdict.rejected("malformed-response-element", String.valueOf(e.getMessage()));
         }
     }
 }

@@ -65,7 +65,7 @@ final class SnapshotKeeper {
         try {
             return Alive.read(SignedGossipMessage.parse(saved.alive()));
         } catch (MalformedMessageException e) {
-            return Verdict.rejected("malformed-snapshot", e.getMessage());
+            return Verdict.rejected("malformed-snapshot", String.valueOf(e.getMessage()));
         }
     }
 

@@ -110,13 +110,14 @@ public final class ChannelRules {
         ParsedTransaction parsed = TransactionParser.parse(entry);
         TxValidationCode fault = fault(parsed);
         Invocation invocation = fault == TxValidationCode.VALID ? parsed.invocation() : null;
-        boolean judged = invocation != null && invocation.fault() == TxValidationCode.VALID;
         return new ExaminedTransaction(
                 parsed.id(),
                 fault,
                 fault == TxValidationCode.VALID ? parsed.configuration() : null,
                 invocation,
-                judged ? signatures.signers(invocation.endorsements()) : List.of());
+                invocation != null && invocation.fault() == TxValidationCode.VALID
+                        ? signatures.signers(invocation.endorsements())
+                        : List.of());
     }
 
     private TxValidationCode fault(ParsedTransaction parsed) {

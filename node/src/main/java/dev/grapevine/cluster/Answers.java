@@ -6,6 +6,7 @@ import dev.grapevine.proto.Verdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The answers of members.
@@ -17,7 +18,7 @@ public record Answers(Map<ClusterMember, ByteString> given, Map<ClusterMember, S
         Map<ClusterMember, ByteString> given = new LinkedHashMap<>();
         Map<ClusterMember, String> missing = new LinkedHashMap<>();
         for (ClusterMember member : asked) {
-            Verdict<ByteString> answer = said.get(member.id());
+            Verdict<ByteString> answer = Objects.requireNonNull(said.get(member.id()));
             if (answer.isAccepted()) {
                 given.put(member, answer.value());
             } else {

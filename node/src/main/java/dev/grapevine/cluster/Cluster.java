@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -166,7 +167,11 @@ public final class Cluster implements AutoCloseable {
         ProgramMessage message = Messages.message(topic, value);
         return runtime.begin((parts, answer) -> parts.member()
                 .messages()
-                .ask(List.of(whom.id()), message, timeout, said -> settle(answer, whom, said.get(whom.id()))));
+                .ask(
+                        List.of(whom.id()),
+                        message,
+                        timeout,
+                        said -> settle(answer, whom, Objects.requireNonNull(said.get(whom.id())))));
     }
 
     private static void settle(CompletableFuture<ByteString> answer, ClusterMember of, Verdict<ByteString> said) {

@@ -76,7 +76,7 @@ final class LegacyBlockFile {
     private String twoChains() {
         Path channel = path.getParent();
         return channel + " has two chains, which differ from block " + number + " on: one in the file " + path
-                + ", and one that was begun later, in the files " + channel.resolve("0.block") + " and so on. Peers"
+                + ", and one that was begun later, in the files " + path.resolveSibling("0.block") + " and so on. Peers"
                 + " that have blocks of"
                 + " one halt at the"
                 + " other. To go on"

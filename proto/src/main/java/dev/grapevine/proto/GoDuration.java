@@ -3,6 +3,7 @@ package dev.grapevine.proto;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +36,8 @@ public final class GoDuration {
         int begin = text.startsWith("+") ? 1 : 0;
         int end = begin;
         while (end < Math.min(text.length(), LONGEST_TEXT) && part.find(end) && part.start() == end) {
-            nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(NANOS.get(part.group(2)))));
+            nanos = nanos.add(new BigDecimal(part.group(1))
+                    .multiply(BigDecimal.valueOf(Objects.requireNonNull(NANOS.get(part.group(2))))));
             end = part.end();
         }
         boolean whole = end == text.length() && end > begin;

@@ -56,7 +56,7 @@ public final class Printable {
             return "it is a folder, not a file";
         }
         Path folder = file.toAbsolutePath().getParent();
-        return failure instanceof NoSuchFileException && !Files.isDirectory(folder)
+        return failure instanceof NoSuchFileException && folder != null && !Files.isDirectory(folder)
                 ? "there is no folder " + folder
                 : reason(failure);
     }

@@ -14,6 +14,7 @@ import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Rejection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.hyperledger.fabric.protos.peer.Response;
@@ -150,7 +151,8 @@ public final class LifecycleChaincode {
             return no(ERROR, "Failed to authorize invocation due to failed ACL check: " + refusal.get());
         }
         try {
-            Message result = FUNCTIONS.get(name).run(new LifecycleCall(peer, channel, simulator), arguments.get(1));
+            Message result = Objects.requireNonNull(FUNCTIONS.get(name))
+                    .run(new LifecycleCall(peer, channel, simulator), arguments.get(1));
             return Response.newBuilder()
                     .setStatus(OK)
                     .setPayload(result.toByteString())

@@ -54,6 +54,7 @@ final class LaggingPeers {
 
     /** Whether that was so lately that it is not even to be offered the block. */
     boolean isBackedOff(PkiId peer, long number) {
-        return refuses(peer, number) && scheduler.nanoTime() - words.get(peer).at() < BACK_OFF;
+        Word word = words.get(peer);
+        return word != null && refuses(peer, number) && scheduler.nanoTime() - word.at() < BACK_OFF;
     }
 }

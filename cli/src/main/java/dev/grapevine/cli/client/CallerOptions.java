@@ -62,7 +62,7 @@ public final class CallerOptions {
     private @Nullable Path clientKey;
 
     public Connection open(String address) {
-        if (isGiven(folder)) {
+        if (folder != null && isGiven(folder)) {
             Path tls = folder.resolve("tls");
             String name = Files.exists(tls.resolve("client.crt")) ? "client" : "server";
             return Connection.open(
@@ -95,10 +95,10 @@ public final class CallerOptions {
     }
 
     private Path directory() {
-        if (isGiven(folder)) {
+        if (folder != null && isGiven(folder)) {
             return present(folder.resolve("msp"), "--identity (or GRAPEVINE_IDENTITY)");
         }
-        if (!isGiven(mspDirectory)) {
+        if (mspDirectory == null || !isGiven(mspDirectory)) {
             throw new WrongUsage("who calls? give --msp-dir (or CORE_PEER_MSPCONFIGPATH)");
         }
         return present(mspDirectory, "--msp-dir (or CORE_PEER_MSPCONFIGPATH)");
@@ -115,7 +115,7 @@ public final class CallerOptions {
         if (mspId != null && !mspId.isEmpty()) {
             return mspId;
         }
-        if (isGiven(folder)) {
+        if (folder != null && isGiven(folder)) {
             return Cluster.LABEL;
         }
         throw new WrongUsage("of which organisation is the caller? give --msp-id (or CORE_PEER_LOCALMSPID)");

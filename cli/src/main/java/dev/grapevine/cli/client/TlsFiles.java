@@ -8,6 +8,7 @@ import dev.grapevine.crypto.pem.PemText;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ public record TlsFiles(
         try {
             return ClientChannels.tlsForOneConnection(
                     own().<KeyManager>map(TlsCredentials::keyManager),
-                    PemText.read(roots).certificates());
+                    PemText.read(Objects.requireNonNull(roots)).certificates());
         } catch (UncheckedIOException | IllegalArgumentException e) {
             throw new CommandFailure("cannot use the TLS files", e);
         }
@@ -38,7 +39,9 @@ public record TlsFiles(
     }
 
     private Optional<TlsCredentials> own() {
-        return haveCertificate() ? Optional.of(TlsCredentials.ofFiles(certificate, key)) : Optional.empty();
+        return haveCertificate()
+                ? Optional.of(TlsCredentials.ofFiles(Objects.requireNonNull(certificate), Objects.requireNonNull(key)))
+                : Optional.empty();
     }
 
     boolean areForTls() {

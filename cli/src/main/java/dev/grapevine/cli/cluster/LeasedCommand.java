@@ -67,7 +67,7 @@ final class LeasedCommand {
                 throw failure;
             }
             if (claim.getToken() == 0) {
-                lose(failure.getMessage());
+                lose(String.valueOf(failure.getMessage()));
             }
         }
     }

@@ -111,7 +111,7 @@ public final class NodeCommand {
         } catch (IOException e) {
             throw new CommandFailure("cannot read", file, e);
         } catch (ConfigurationException e) {
-            throw new CommandFailure(e.getMessage());
+            throw new CommandFailure(String.valueOf(e.getMessage()));
         }
     }
 

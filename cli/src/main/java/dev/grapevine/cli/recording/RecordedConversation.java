@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
@@ -148,7 +149,7 @@ final class RecordedConversation {
                                 .setPayload(ourName(next.message().getPayload()))
                                 .build()
                         : next.message();
-        streams.get(next.chaincode()).receive(message);
+        Objects.requireNonNull(streams.get(next.chaincode())).receive(message);
         return true;
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,7 @@ final class SweepRecord {
         try {
             append(seed + " " + result);
         } catch (IOException e) {
-            throw new CommandFailure("cannot write", file, e);
+            throw new CommandFailure("cannot write", Objects.requireNonNull(file), e);
         }
     }
 

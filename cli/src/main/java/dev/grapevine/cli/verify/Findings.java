@@ -41,7 +41,7 @@ final class Findings {
         try {
             return check.get();
         } catch (CommandFailure unreadable) {
-            return Optional.of(new Rejection("unreadable", unreadable.getMessage()));
+            return Optional.of(new Rejection("unreadable", String.valueOf(unreadable.getMessage())));
         }
     }
 

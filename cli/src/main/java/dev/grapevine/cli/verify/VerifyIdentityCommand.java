@@ -77,7 +77,7 @@ final class VerifyIdentityCommand implements Callable<Integer> {
             ByteString serialized = Input.read(file);
             return msp().then(known -> known.deserialize(serialized));
         } catch (CommandFailure unreadable) {
-            return Verdict.rejected("unreadable", unreadable.getMessage());
+            return Verdict.rejected("unreadable", String.valueOf(unreadable.getMessage()));
         }
     }
 

@@ -26,6 +26,7 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -206,7 +207,9 @@ public final class GrpcTransport implements Transport {
         AtomicReference<ClientCall<ByteString, ByteString>> call = new AtomicReference<>();
         int limit = CommLimits.HANDSHAKE_BYTES;
         HandshakeByteLimit allowance = new HandshakeByteLimit(
-                limit, () -> call.get().cancel("more than " + limit + " bytes before the handshake", null));
+                limit,
+                () -> Objects.requireNonNull(call.get())
+                        .cancel("more than " + limit + " bytes before the handshake", null));
         CallOptions options = CallOptions.DEFAULT
                 .withOnReadyThreshold(READY_THRESHOLD)
                 .withStreamTracerFactory(new ClientStreamTracer.Factory() {
@@ -218,7 +221,8 @@ public final class GrpcTransport implements Transport {
                 });
         call.set(channel.channel().newCall(GossipMethods.STREAM, options));
         ByteString ownHash = tls == null ? ByteString.EMPTY : tls.client().hash();
-        ClientStream stream = new ClientStream(call.get(), scheduler, allowance, ownHash, channel::release);
+        ClientStream stream =
+                new ClientStream(Objects.requireNonNull(call.get()), scheduler, allowance, ownHash, channel::release);
         stream.start();
         return stream;
     }

@@ -145,7 +145,7 @@ final class Certificate {
             throw new RefusedException(
                     "insecure-algorithm", "signed with " + SignatureAlgorithms.name(structure.getSignatureAlgorithm()));
         }
-        if (parent.equals(provenIssuer)) {
+        if (provenIssuer != null && parent.equals(provenIssuer)) {
             return;
         }
         try {

@@ -133,7 +133,7 @@ final class ChainBuilder {
                 chain.get(chain.size() - 1).demandIssuedBy(candidate);
                 demandFit(candidate, place, chain);
             } catch (RefusedException e) {
-                lastObstacle = e.getMessage();
+                lastObstacle = String.valueOf(e.getMessage());
                 return;
             }
             List<Certificate> longer = new ArrayList<>(chain);

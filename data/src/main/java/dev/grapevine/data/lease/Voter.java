@@ -128,7 +128,7 @@ final class Voter {
             return;
         }
         if (wanted.getDuration() == 0) {
-            if (isTheirs) {
+            if (word != null && isTheirs) {
                 give(word.given.toBuilder().setDuration(0).build());
             }
         } else if (word != null && !isTheirs && isInForce(word)) {
@@ -141,7 +141,7 @@ final class Voter {
                     .setHolder(from.bytes())
                     .setHolderName(name)
                     .build();
-            kept &= isTheirs && word.isSaved(given);
+            kept &= word != null && isTheirs && word.isSaved(given);
             give(given);
             unsaved.put(
                     Name.of(wanted),

@@ -58,10 +58,7 @@ abstract class ChainDatabase implements AutoCloseable {
         }
         try {
             opened(tables.isUpgraded(), mark.read());
-            use(open -> {
-                open.dropObsolete();
-                return null;
-            });
+            run(RocksTables::dropObsolete);
         } catch (IOException | LedgerException e) {
             closeFiles();
             throw e;
@@ -117,6 +114,17 @@ abstract class ChainDatabase implements AutoCloseable {
         T with(RocksTables open) throws RocksDBException;
     }
 
+    /** An action without a result. */
+    interface Action {
+        void on(RocksTables open) throws RocksDBException;
+    }
+
+    void run(Action action) {
+        try (Hold hold = hold()) {
+            hold.run(action);
+        }
+    }
+
     <T> T use(Use<T> action) {
         try (Hold hold = hold()) {
             return hold.use(action);
@@ -165,6 +173,13 @@ abstract class ChainDatabase implements AutoCloseable {
             return tables;
         }
 
+        void run(Action action) {
+            use(open -> {
+                action.on(open);
+                return open;
+            });
+        }
+
         <T> T use(Use<T> action) {
             try {
                 return action.with(tables);
@@ -186,14 +201,13 @@ abstract class ChainDatabase implements AutoCloseable {
 
     /** Writes a change. Not durable before {@link #sync}. */
     void write(Change change) {
-        use(open -> {
+        run(open -> {
             Semaphore writers = DatabaseMemory.ofProcess().batches();
             writers.acquireUninterruptibly();
             try (WriteBatch batch = new WriteBatch();
                     WriteOptions unsynced = new WriteOptions()) {
                 change.put(open, batch);
                 open.db().write(unsynced, batch);
-                return null;
             } finally {
                 writers.release();
             }
@@ -210,10 +224,9 @@ abstract class ChainDatabase implements AutoCloseable {
      * time nor space while the files stay unchanged. Call {@link DatabaseCopy#complete} before opening the copy.
      */
     void copyTo(Path copy) {
-        use(open -> {
+        run(open -> {
             try {
                 DatabaseCopy.take(open.db(), copy);
-                return null;
             } catch (IOException e) {
                 throw new UncheckedIOException("the ledger of channel " + channel + " cannot be copied", e);
             }
@@ -227,18 +240,12 @@ abstract class ChainDatabase implements AutoCloseable {
     final void sync(long height) {
         syncLog();
         mark.write(height);
-        use(open -> {
-            open.share();
-            return null;
-        });
+        run(RocksTables::share);
     }
 
     /** As {@link #sync()}, for what is no block. From any thread. */
     final void syncLog() {
-        use(open -> {
-            open.db().flushWal(true);
-            return null;
-        });
+        run(open -> open.db().flushWal(true));
     }
 
     LedgerException damaged(String what, @Nullable Throwable cause) {

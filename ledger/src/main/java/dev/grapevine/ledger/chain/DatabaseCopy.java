@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.rocksdb.LogFile;
 import org.rocksdb.RocksDB;
@@ -46,7 +47,7 @@ final class DatabaseCopy {
         }
         ChannelFolders.sync(begun);
         Files.move(begun, copy, StandardCopyOption.ATOMIC_MOVE);
-        ChannelFolders.sync(copy.getParent());
+        ChannelFolders.sync(Objects.requireNonNull(copy.getParent()));
     }
 
     /** Tables never change. The index of them grows; the files that name it and the options are small. */

@@ -37,10 +37,7 @@ final class RocksView implements StoreView {
             for (rows.seekToFirst(); rows.isValid(); rows.next()) {
                 row.read(rows.key(), rows.value());
             }
-            hold.use(open -> {
-                rows.status();
-                return null;
-            });
+            hold.run(open -> rows.status());
         }
     }
 

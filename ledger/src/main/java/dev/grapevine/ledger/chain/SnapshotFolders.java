@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 
 /** Where snapshots are put, in Fabric's layout: {@code completed/CHANNEL/BLOCK}, and {@code temp} for those being written. */
 final class SnapshotFolders {
@@ -45,9 +46,9 @@ final class SnapshotFolders {
             content.write(begun);
             ChannelFolders.sync(begun);
             Path target = of(channel, block);
-            PrivateFiles.createFolder(target.getParent());
+            PrivateFiles.createFolder(Objects.requireNonNull(target.getParent()));
             Files.move(begun, target, StandardCopyOption.ATOMIC_MOVE);
-            ChannelFolders.sync(target.getParent());
+            ChannelFolders.sync(Objects.requireNonNull(target.getParent()));
             return target;
         } finally {
             ChannelFolders.delete(begun);

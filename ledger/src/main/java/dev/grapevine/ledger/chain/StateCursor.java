@@ -35,10 +35,7 @@ final class StateCursor implements KeyCursor {
 
     /** An iterator stops at the end, and where the disk fails. */
     private boolean atEnd() {
-        hold.use(open -> {
-            entries.status();
-            return null;
-        });
+        hold.run(open -> entries.status());
         return false;
     }
 

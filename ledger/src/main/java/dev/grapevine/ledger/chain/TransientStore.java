@@ -66,10 +66,8 @@ final class TransientStore {
     void count() {
         bySender.clear();
         all.set(0);
-        chain.use(open -> {
-            TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(), (key, note) -> charge(Note.parse(note), 1));
-            return null;
-        });
+        chain.run(open ->
+                TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(), (key, note) -> charge(Note.parse(note), 1)));
     }
 
     private void charge(Note note, int sign) {

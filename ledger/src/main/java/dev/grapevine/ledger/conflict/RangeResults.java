@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The present results of a range query, key by key: the state with the block's changes so far laid over it. */
@@ -73,7 +74,7 @@ final class RangeResults implements ReadSequence, AutoCloseable {
         if (order == 0) {
             hasStored = stored.next();
         }
-        StateEntry entry = change.getValue();
+        StateEntry entry = Objects.requireNonNull(change).getValue();
         current = new KeyAccess.Read(change.getKey(), entry.version());
         change = changes.hasNext() ? changes.next() : null;
         return !entry.isDeletion();

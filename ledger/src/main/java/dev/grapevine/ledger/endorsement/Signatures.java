@@ -74,8 +74,10 @@ public final class Signatures {
 
     private Optional<Identity> deserialize(ByteString serialized) {
         Fields identity = Fields.read(IDENTITY, serialized);
-        ByteString organisation =
-                identity == null ? ByteString.EMPTY : identity.bytes(SerializedIdentity.MSPID_FIELD_NUMBER);
+        if (identity == null) {
+            return Optional.empty();
+        }
+        ByteString organisation = identity.bytes(SerializedIdentity.MSPID_FIELD_NUMBER);
         Optional<Msp> msp =
                 organisation.isEmpty() ? Optional.empty() : msps.msp(new MspId(organisation.toStringUtf8()));
         return msp.flatMap(its -> its.deserialize(SerializedIdentity.newBuilder()

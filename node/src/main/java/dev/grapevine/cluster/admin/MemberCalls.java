@@ -21,6 +21,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Lists members for administrators, and asks and tells them things. Waits for the node's loop. */
@@ -67,7 +68,8 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
                                     message,
                                     Duration.ofMillis(question.getTimeout()),
                                     said -> answers.complete(others.stream()
-                                            .map(member -> answer(member, said.get(member.id())))
+                                            .map(member ->
+                                                    answer(member, Objects.requireNonNull(said.get(member.id()))))
                                             .toList()));
                 })
                 .join();

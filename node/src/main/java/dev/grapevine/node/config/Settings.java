@@ -49,7 +49,7 @@ public final class Settings {
         this.values = values;
         this.environment = environment;
         this.source = source;
-        this.folder = source.toAbsolutePath().normalize().getParent();
+        this.folder = Objects.requireNonNull(source.toAbsolutePath().normalize().getParent());
     }
 
     /**
@@ -127,7 +127,7 @@ public final class Settings {
         String variable = YamlTree.environmentName(key);
         Optional<Object> value = Optional.ofNullable(values.get(key));
         if (isOverridden(key)) {
-            return Optional.of(environment.get(variable));
+            return Optional.of(Objects.requireNonNull(environment.get(variable)));
         }
         if (environment.containsKey(variable) && value.isPresent()) {
             warnings.add(variable + " is empty, so the file's " + key + " counts: '" + value.get()

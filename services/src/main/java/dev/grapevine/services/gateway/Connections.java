@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +69,7 @@ public final class Connections implements AutoCloseable {
         ManagedChannel channel = kept.computeIfAbsent(node, this::open);
         if (kept.size() > MOST) {
             RemoteNode eldest = kept.keySet().iterator().next();
-            kept.remove(eldest).shutdown();
+            Objects.requireNonNull(kept.remove(eldest)).shutdown();
         }
         return channel;
     }

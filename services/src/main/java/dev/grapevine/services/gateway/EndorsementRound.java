@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
@@ -51,7 +52,7 @@ final class EndorsementRound {
         result = response.getPayload();
         untried.forEach((group, endorsers) -> {
             if (endorsers.remove(endorser)) {
-                collected.get(group).add(response.getEndorsement());
+                Objects.requireNonNull(collected.get(group)).add(response.getEndorsement());
             }
         });
     }
@@ -91,7 +92,7 @@ final class EndorsementRound {
     }
 
     private synchronized @Nullable VisiblePeer next(String group) {
-        return untried.get(group).poll();
+        return Objects.requireNonNull(untried.get(group)).poll();
     }
 
     /** Keeps an endorsement; false if the answer has no endorsement, or another result than the first. */
@@ -113,18 +114,20 @@ final class EndorsementRound {
             details.add(answer.endorser().detail("ProposalResponsePayloads do not match"));
             return false;
         }
-        collected.get(group).add(answer.response().getEndorsement());
+        Objects.requireNonNull(collected.get(group)).add(answer.response().getEndorsement());
         return true;
     }
 
     private synchronized int count(String group) {
-        return collected.get(group).size();
+        return Objects.requireNonNull(collected.get(group)).size();
     }
 
     private synchronized boolean isWithinReach(Map<String, Integer> layout) {
         return layout.entrySet().stream()
-                .allMatch(group ->
-                        count(group.getKey()) + untried.get(group.getKey()).size() >= group.getValue());
+                .allMatch(group -> count(group.getKey())
+                                + Objects.requireNonNull(untried.get(group.getKey()))
+                                        .size()
+                        >= group.getValue());
     }
 
     private synchronized boolean isComplete(Map<String, Integer> layout) {
@@ -136,7 +139,7 @@ final class EndorsementRound {
         if (result != null) {
             action.setProposalResponsePayload(result);
         }
-        layout.keySet().forEach(group -> action.addAllEndorsements(collected.get(group)));
+        layout.keySet().forEach(group -> action.addAllEndorsements(Objects.requireNonNull(collected.get(group))));
         return action.build();
     }
 

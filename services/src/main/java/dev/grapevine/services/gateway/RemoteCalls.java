@@ -10,6 +10,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -53,7 +54,7 @@ record RemoteCalls(Connections connections, RecentFailures failures, IncomingAns
                         .withDeadlineAfter(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
                         .withStreamTracerFactory(coming.watch(node, () -> {
                             failures.note(node, TOO_LARGE);
-                            begun.get().cancel(TOO_LARGE, null);
+                            Objects.requireNonNull(begun.get()).cancel(TOO_LARGE, null);
                         })));
         begun.set(call);
         call.start(

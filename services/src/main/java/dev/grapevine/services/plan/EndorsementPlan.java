@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -88,7 +89,7 @@ public record EndorsementPlan(Map<String, List<VisiblePeer>> groups, List<Map<St
     public List<VisiblePeer> endorsers() {
         return layouts.stream()
                 .flatMap(layout -> layout.keySet().stream())
-                .flatMap(group -> groups.get(group).stream())
+                .flatMap(group -> Objects.requireNonNull(groups.get(group)).stream())
                 .distinct()
                 .toList();
     }
