@@ -38,6 +38,9 @@ class NetworkPageTest {
                 until(() -> browser.text(peer(leader)).contains("leads"));
                 leader.kill();
                 until(() -> browser.text(peer(leader)).contains("gone"));
+                until(() -> browser.text("#faults").contains("is gone"));
+                assertThat(browser.text("#health")).doesNotContain("all is well");
+                assertThat(browser.text("#facts")).contains("2 of 3");
                 until(() -> browser.text("#organisations").contains("leads"));
                 assertThat(browser.text(peer(leader))).doesNotContain("leads");
                 network.define();

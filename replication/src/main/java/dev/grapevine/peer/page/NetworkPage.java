@@ -132,6 +132,7 @@ public final class NetworkPage implements Page {
         members.put("orderer", Reply.quoted(channel.orderer().orElse("")));
         members.put("halted", Reply.quoted(channel.halted().orElse("")));
         members.put("heights", numbers(channel.heights()));
+        members.put("gone", Reply.array(channel.gone().stream().map(peer -> Reply.quoted(peer.hex()))));
         members.put("handed_on", numbers(channel.handedOn()));
         members.put(
                 "blocks", Reply.array(ledgers.apply(channel.id()).stream().flatMap(ledger -> newest(channel, ledger))));

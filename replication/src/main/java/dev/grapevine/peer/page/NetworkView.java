@@ -50,6 +50,7 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
      * @param orderer the ordering node that this peer reads from; empty if it does not
      * @param halted why the channel commits nothing more; empty while it commits
      * @param heights number of blocks of each peer that takes part
+     * @param gone the peers that took part and have fallen silent
      * @param origins who has brought the newest blocks, by their numbers
      * @param handedOn the newest block that this peer has handed to each other one
      */
@@ -60,10 +61,12 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
             Optional<String> orderer,
             Optional<String> halted,
             Map<PkiId, Long> heights,
+            List<PkiId> gone,
             Map<Long, BlockOrigin> origins,
             Map<PkiId, Long> handedOn) {
         public Channel {
             heights = Map.copyOf(heights);
+            gone = List.copyOf(gone);
             origins = Map.copyOf(origins);
             handedOn = Map.copyOf(handedOn);
         }
@@ -80,19 +83,22 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
                 .alive()
                 .forEach(member -> peers.add(peer(
                         member, identities, discovery.isSuspected(member.pkiId()) ? State.SUSPECTED : State.ALIVE)));
-        discovery.dead().forEach(member -> peers.add(peer(member, identities, State.GONE)));
+        List<NetworkMember> dead = discovery.dead();
+        dead.forEach(member -> peers.add(peer(member, identities, State.GONE)));
         PkiId self = discovery.self().pkiId();
         return new NetworkView(
                 self,
                 peers,
-                node.channels().stream().map(joined -> channel(joined, self)).toList());
+                node.channels().stream()
+                        .map(joined -> channel(joined, self, dead))
+                        .toList());
     }
 
     private static Peer peer(NetworkMember member, Map<PkiId, ValidIdentity> identities, State state) {
         return new Peer(member, Optional.ofNullable(identities.get(member.pkiId())), state);
     }
 
-    private static Channel channel(JoinedChannel joined, PkiId self) {
+    private static Channel channel(JoinedChannel joined, PkiId self, List<NetworkMember> dead) {
         Map<PkiId, Long> heights = new TreeMap<>();
         heights.put(self, joined.ledger().height());
         for (ChannelPeer peer : joined.peers()) {
@@ -105,6 +111,10 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
                 joined.orderer(),
                 joined.haltReason(),
                 heights,
+                dead.stream()
+                        .map(NetworkMember::pkiId)
+                        .filter(joined::wasLastSeenIn)
+                        .toList(),
                 joined.origins(),
                 joined.handedOn());
     }

@@ -284,6 +284,13 @@ public final class JoinedChannel {
         return gossip.peers();
     }
 
+    /** Whether a peer, alive or dead, was in the channel when it last said anything about that. */
+    public boolean wasLastSeenIn(PkiId peer) {
+        return gossip.stateInfoOf(peer)
+                .filter(said -> !said.message().getStateInfo().getProperties().getLeftChannel())
+                .isPresent();
+    }
+
     /** Whether another living peer is in the channel. */
     boolean hasPeer(NetworkMember member) {
         return gossip.peer(member.pkiId()).isPresent();
