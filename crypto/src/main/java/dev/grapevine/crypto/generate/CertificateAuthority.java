@@ -3,10 +3,15 @@ package dev.grapevine.crypto.generate;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.crypto.pem.PemKey;
+import dev.grapevine.crypto.pem.PemText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PublicKey;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.KeyUsage;
@@ -67,8 +72,48 @@ public final class CertificateAuthority {
                 .orElseThrow(() -> new IllegalArgumentException("there is no certificate in " + folder))
                 .content();
         GeneratedKey key = GeneratedKey.read(ByteString.copyFrom(Files.readAllBytes(folder.resolve("priv_sk"))));
-        return new CertificateAuthority(
-                new IssuedCertificate(new X509CertificateHolder(der.toByteArray()), key), subjects, validity, random);
+        return existing(der, key, subjects, validity, random);
+    }
+
+    /**
+     * The first certificate in a text whose private key is in the text too.
+     *
+     * @param pem certificates and keys, in any order
+     * @param validity that of all it issues
+     * @throws IllegalArgumentException if a certificate is malformed, or the key is not for ECDSA on P-256 in PKCS#8
+     */
+    public static Optional<CertificateAuthority> find(ByteString pem, Validity validity, RandomGenerator random) {
+        List<Pem> blocks = Pem.all(pem);
+        for (Pem certificate : blocks.stream()
+                .filter(block -> block.type().equals("CERTIFICATE"))
+                .toList()) {
+            PublicKey wanted = new PemText("an authority's file", encoded(certificate))
+                    .certificates()
+                    .get(0)
+                    .getPublicKey();
+            for (Pem block : blocks) {
+                if (PemKey.of(block).filter(key -> key.belongsTo(wanted)).isPresent()) {
+                    GeneratedKey key = GeneratedKey.read(encoded(block));
+                    return Optional.of(
+                            existing(certificate.content(), key, SubjectTemplate.defaults(), validity, random));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static ByteString encoded(Pem block) {
+        return Pem.encode(block.type(), block.content());
+    }
+
+    /** Fabric judges a chain at the moment when the member's certificate begins, so that must not be before the authority's begins. */
+    private static CertificateAuthority existing(
+            ByteString der, GeneratedKey key, SubjectTemplate subjects, Validity validity, RandomGenerator random) {
+        X509CertificateHolder certificate =
+                new X509CertificateHolder(org.bouncycastle.asn1.x509.Certificate.getInstance(der.toByteArray()));
+        Instant founded = certificate.getNotBefore().toInstant();
+        Validity issued = founded.isAfter(validity.notBefore()) ? new Validity(founded, validity.notAfter()) : validity;
+        return new CertificateAuthority(new IssuedCertificate(certificate, key), subjects, issued, random);
     }
 
     /** An authority below this one. Fabric then takes members' certificates only from there, no longer from here. */

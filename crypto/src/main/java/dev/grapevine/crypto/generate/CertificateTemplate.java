@@ -93,13 +93,17 @@ final class CertificateTemplate {
         }
     }
 
+    /** Tools differ in how they compute it, so it is taken from the authority's certificate. */
+    private static byte[] identifierOf(IssuedCertificate authority) {
+        SubjectKeyIdentifier stated =
+                SubjectKeyIdentifier.fromExtensions(authority.holder().getExtensions());
+        return stated == null ? authority.key().identifier().toByteArray() : stated.getKeyIdentifier();
+    }
+
     IssuedCertificate issue() {
         GeneratedKey signer = issuer == null ? key : issuer.key();
         if (issuer != null) {
-            add(
-                    Extension.authorityKeyIdentifier,
-                    false,
-                    new AuthorityKeyIdentifier(signer.identifier().toByteArray()));
+            add(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(identifierOf(issuer)));
         }
         return new IssuedCertificate(certificate.build(new DeterministicSigner(signer)), key);
     }
