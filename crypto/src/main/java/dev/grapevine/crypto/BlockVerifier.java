@@ -17,10 +17,8 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.BlockMetadata;
 import org.hyperledger.fabric.protos.common.IdentifierHeader;
-import org.hyperledger.fabric.protos.common.LastConfig;
 import org.hyperledger.fabric.protos.common.Metadata;
 import org.hyperledger.fabric.protos.common.MetadataSignature;
-import org.hyperledger.fabric.protos.common.OrdererBlockMetadata;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
 
 /**
@@ -167,7 +165,6 @@ record BlockVerifier(ChannelConfig config, long configBlock) {
      */
     private record BlockSignatures(List<SignedData> signedData, long lastConfig) {
         private static final int SIGNATURES = 0;
-        private static final int LAST_CONFIG = 1;
 
         /** @throws InvalidProtocolBufferException if the metadata or a header in it is malformed, which fails the block */
         static BlockSignatures of(BlockMetadata blockMetadata, ByteString headerBytes, ChannelConfig config)
@@ -187,28 +184,13 @@ record BlockVerifier(ChannelConfig config, long configBlock) {
                         : Optional.of(SignatureHeader.parseFrom(signatureHeader).getCreator());
                 signer.ifPresent(identity -> signedData.add(new SignedData(identity, data, signature.getSignature())));
             }
-            return new BlockSignatures(signedData, lastConfig(metadata, blockMetadata));
+            return new BlockSignatures(signedData, LastConfigIndex.of(metadata, blockMetadata));
         }
 
         private static Optional<ByteString> consenter(ByteString identifierHeader, ChannelConfig config)
                 throws InvalidProtocolBufferException {
             int id = IdentifierHeader.parseFrom(identifierHeader).getIdentifier();
             return config.orderer().flatMap(orderer -> orderer.consenter(id)).map(Consenter::identity);
-        }
-
-        /** Before release 1.4.1 orderers wrote the number into a slot of its own. */
-        private static long lastConfig(Metadata signatures, BlockMetadata blockMetadata)
-                throws InvalidProtocolBufferException {
-            if (!signatures.getValue().isEmpty()) {
-                return OrdererBlockMetadata.parseFrom(signatures.getValue())
-                        .getLastConfig()
-                        .getIndex();
-            }
-            if (blockMetadata.getMetadataCount() <= LAST_CONFIG) {
-                return 0;
-            }
-            Metadata slot = Metadata.parseFrom(blockMetadata.getMetadata(LAST_CONFIG));
-            return LastConfig.parseFrom(slot.getValue()).getIndex();
         }
     }
 }

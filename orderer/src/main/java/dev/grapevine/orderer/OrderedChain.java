@@ -1,8 +1,8 @@
 package dev.grapevine.orderer;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.LastConfigIndex;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.SignedEnvelope;
@@ -21,8 +21,6 @@ import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.HeaderType;
-import org.hyperledger.fabric.protos.common.Metadata;
-import org.hyperledger.fabric.protos.common.OrdererBlockMetadata;
 
 /** One channel's blocks on the disk with the rules in force at its end. Appended to on the orderer's thread, read on any. */
 final class OrderedChain implements DeliverChain {
@@ -59,23 +57,13 @@ final class OrderedChain implements DeliverChain {
      */
     static OrderedChain open(BlockFolder blocks, Function<Block, Verdict<BroadcastRules>> reader) throws IOException {
         Block last = blocks.read(blocks.height() - 1);
-        long lastConfig = lastConfig(last);
+        long lastConfig = LastConfigIndex.of(last);
         Verdict<BroadcastRules> rules = reader.apply(blocks.read(lastConfig));
         if (!rules.isAccepted()) {
             throw new IOException(
                     blocks + ": the configuration in block " + lastConfig + " is refused: " + rules.rejection());
         }
         return new OrderedChain(blocks, rules.value(), last.getHeader(), lastConfig);
-    }
-
-    private static long lastConfig(Block block) throws InvalidProtocolBufferException {
-        if (block.getHeader().getNumber() == 0) {
-            return 0;
-        }
-        Metadata signatures = Metadata.parseFrom(block.getMetadata().getMetadata(0));
-        return OrdererBlockMetadata.parseFrom(signatures.getValue())
-                .getLastConfig()
-                .getIndex();
     }
 
     /** The rules for whatever comes next. */

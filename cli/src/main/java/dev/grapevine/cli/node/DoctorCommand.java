@@ -50,7 +50,7 @@ public final class DoctorCommand implements Callable<Integer> {
                     () -> examine(peer.configuration().node(), resources)));
             output.print(
                     json(findings),
-                    findings.stream().map(DoctorCommand::text).collect(Collectors.joining(System.lineSeparator())));
+                    findings.stream().map(Finding::text).collect(Collectors.joining(System.lineSeparator())));
             return isWell(findings) ? 0 : 1;
         }
     }
@@ -83,15 +83,5 @@ public final class DoctorCommand implements Callable<Integer> {
                 .put("what", finding.what())
                 .put("key", finding.key())
                 .put("remedy", finding.remedy());
-    }
-
-    private static String text(Finding finding) {
-        String mark = switch (finding.level()) {
-            case GOOD -> "ok     ";
-            case NOTE -> "note   ";
-            case WRONG -> "WRONG  ";
-        };
-        String remedy = finding.remedy().isEmpty() ? "" : System.lineSeparator() + "       " + finding.remedy();
-        return mark + finding.what() + remedy;
     }
 }

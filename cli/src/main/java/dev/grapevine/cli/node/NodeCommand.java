@@ -1,6 +1,7 @@
 package dev.grapevine.cli.node;
 
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.node.init.InitCommand;
 import dev.grapevine.ledger.chain.RocksLibrary;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.ConfigurationException;
@@ -24,7 +25,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Runs a ledger peer. */
-@Command(name = "node", description = "Run a ledger peer.", mixinStandardHelpOptions = true)
+@Command(
+        name = "node",
+        description = "Set up and run a ledger peer.",
+        subcommands = InitCommand.class,
+        mixinStandardHelpOptions = true)
 public final class NodeCommand {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
     /** The exit code of a virtual machine that ends for the same reason. */

@@ -17,7 +17,7 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
  * @param dialBack whether the other side has found us at our addresses, if it has tried
  * @param end when the call was over, by our clock
  */
-record Contact(
+public record Contact(
         String address,
         Optional<String> unreachable,
         List<X509Certificate> certificates,
@@ -25,7 +25,7 @@ record Contact(
         Optional<String> refusal,
         Optional<DialBack> dialBack,
         Instant end) {
-    Contact {
+    public Contact {
         certificates = List.copyOf(certificates);
     }
 

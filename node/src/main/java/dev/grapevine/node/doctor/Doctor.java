@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Answers why others do not see a peer. It needs the peer's files and its place in the network, not the peer itself, and says what it finds
@@ -49,13 +50,27 @@ public final class Doctor {
      * @param configuration the peer's own
      */
     public static List<Finding> examine(NodeConfiguration configuration, NodeResources resources, Clock clock) {
+        return examine(configuration, resources, clock, Doctor::examine);
+    }
+
+    /** Examines all that does not need the peer to run: its files, the clock and its bootstrap peers. */
+    public static List<Finding> examineBeforeStart(
+            NodeConfiguration configuration, NodeResources resources, Clock clock) {
+        return examine(configuration, resources, clock, doctor -> doctor.surroundings(doctor.bootstrapPeers()));
+    }
+
+    private static List<Finding> examine(
+            NodeConfiguration configuration,
+            NodeResources resources,
+            Clock clock,
+            Function<Doctor, List<Finding>> examination) {
         try {
             configuration.tls().ifPresent(Doctor::demandUsable);
         } catch (IllegalArgumentException | UncheckedIOException e) {
             return List.of(unusable(e, "peer.tls.cert.file", "peer.tls.cert.file and peer.tls.key.file"));
         }
         try {
-            return new Doctor(configuration, NodeOptions.of(configuration), resources, clock).examine();
+            return examination.apply(new Doctor(configuration, NodeOptions.of(configuration), resources, clock));
         } catch (IllegalArgumentException | UncheckedIOException e) {
             return List.of(unusable(e, "peer.mspConfigPath", "peer.mspConfigPath"));
         }
@@ -79,17 +94,8 @@ public final class Doctor {
         CompletableFuture<Contact> self = call(fromHere(configuration.listenAddress()));
         List<CompletableFuture<Contact>> calls =
                 addresses.stream().map(each -> call(each.address())).toList();
-        List<Contact> peers = discovery().bootstrap().stream()
-                .filter(address ->
-                        addresses.stream().noneMatch(mine -> mine.address().equals(address)))
-                .map(this::call)
-                .toList()
-                .stream()
-                .map(CompletableFuture::join)
-                .toList();
-        List<Finding> findings = new ArrayList<>(clock(peers));
-        findings.addAll(certificates());
-        peers.forEach(peer -> findings.add(new BootstrapPeerCheck(own, peer).judge()));
+        List<Contact> peers = bootstrapPeers();
+        List<Finding> findings = surroundings(peers);
         OwnEndpointCheck myself = new OwnEndpointCheck(own, self.join());
         findings.addAll(myself.judge());
         if (myself.isUpToDate()) {
@@ -103,6 +109,25 @@ public final class Doctor {
                     "peer.gossip.externalEndpoint",
                     "If they should, set peer.gossip.externalEndpoint to the address at which they reach it."));
         }
+        return findings;
+    }
+
+    private List<Contact> bootstrapPeers() {
+        List<Advertised> addresses = Advertised.all(discovery());
+        return discovery().bootstrap().stream()
+                .filter(address ->
+                        addresses.stream().noneMatch(mine -> mine.address().equals(address)))
+                .map(this::call)
+                .toList()
+                .stream()
+                .map(CompletableFuture::join)
+                .toList();
+    }
+
+    private List<Finding> surroundings(List<Contact> peers) {
+        List<Finding> findings = new ArrayList<>(clock(peers));
+        findings.addAll(certificates());
+        peers.forEach(peer -> findings.add(new BootstrapPeerCheck(own, peer).judge()));
         return findings;
     }
 

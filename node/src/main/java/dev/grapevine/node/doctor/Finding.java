@@ -30,6 +30,16 @@ public record Finding(Level level, String what, String key, String remedy) {
         return new Finding(Level.WRONG, what, key, remedy);
     }
 
+    /** The finding as commands print it: a line, and another one with the remedy. */
+    public String text() {
+        String mark = switch (level) {
+            case GOOD -> "ok     ";
+            case NOTE -> "note   ";
+            case WRONG -> "WRONG  ";
+        };
+        return mark + what + (remedy.isEmpty() ? "" : System.lineSeparator() + "       " + remedy);
+    }
+
     public boolean isWrong() {
         return level == Level.WRONG;
     }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Calls peers as one of them does that only wants to know who is there, and takes note of what happens. It goes on where a peer would
  * hang up, with a server that it has no reason to believe: what it tells there, everybody may know.
  */
-final class HandshakeProbe {
+public final class HandshakeProbe {
     private static final Duration CONNECT = Duration.ofSeconds(3);
     /** Longer than a peer takes to try two addresses. */
     private static final Duration ANSWER = Duration.ofSeconds(20);
@@ -56,7 +56,7 @@ final class HandshakeProbe {
      * @param tls what we show; empty without TLS
      * @param advertised addresses at which others are asked to dial us
      */
-    HandshakeProbe(
+    public HandshakeProbe(
             SigningIdentity identity,
             Optional<TlsCredentials> tls,
             List<String> advertised,
@@ -70,7 +70,7 @@ final class HandshakeProbe {
     }
 
     /** Calls an address, and waits for the end. The first TLS handshake of a process may be too slow for the other side, so there are two. */
-    Contact call(String address) {
+    public Contact call(String address) {
         Optional<String> obstacle = obstacle(address);
         if (obstacle.isPresent()) {
             return Contact.unreachable(address, obstacle.get(), clock.instant());

@@ -1,0 +1,69 @@
+package dev.grapevine.cli.node.init;
+
+import dev.grapevine.cli.Json;
+import dev.grapevine.proto.MspId;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The {@code core.yaml} of a new peer. */
+record CoreYamlText(
+        String name, MspId organisation, Addresses addresses, List<String> bootstrap, OrdererAccess orderers) {
+    /** The TLS authorities of ordering nodes that are dialled at another address than their channel names. */
+    static final String ORDERER_ROOTS = "tls/orderer-ca.crt";
+
+    private static final String FILE = """
+            # Paths are relative to this file, and CORE_… variables override it. docs/configuration.md has every key.
+            peer:
+              id: %s
+              address: %s # where other peers and applications reach this peer
+              listenAddress: %s
+              localMspId: %s
+              mspConfigPath: msp
+              fileSystemPath: data # ledgers and chaincode packages
+              tls:
+                enabled: true
+                clientAuthRequired: %s # true: callers must show a TLS certificate, and this peer shows its own to ordering nodes
+                cert: {file: tls/server.crt}
+                key: {file: tls/server.key}
+                rootcert: {file: tls/ca.crt} # the channels bring the authorities of other organisations
+                clientRootCAs: {files: [tls/ca.crt]}
+              gossip:
+                bootstrap: [%s] # peers of this organisation
+                externalEndpoint: %2$s # without it, other organisations do not learn of this peer
+                orgLeader: %s # whether this peer fetches blocks from the ordering service itself
+                state: {enabled: true} # fetch missing blocks from other peers
+            %soperations:
+              listenAddress: %s # a page for the browser, /healthz and /metrics
+            metrics:
+              provider: prometheus
+            """;
+
+    String text() {
+        return FILE.formatted(
+                quoted(name),
+                quoted(addresses.announced()),
+                quoted(addresses.listening()),
+                quoted(organisation),
+                orderers.needsMutualTls(),
+                bootstrap.stream().map(CoreYamlText::quoted).collect(Collectors.joining(", ")),
+                !orderers.reached().isEmpty() || bootstrap.isEmpty(),
+                overrides(),
+                quoted(addresses.operations()));
+    }
+
+    private String overrides() {
+        String entries = orderers.overrides().stream()
+                .map(route -> "      - {from: %s, to: %s, caCertsFile: %s}\n"
+                        .formatted(quoted(route.orderer()), quoted(route.address()), ORDERER_ROOTS))
+                .collect(Collectors.joining());
+        return entries.isEmpty()
+                ? ""
+                : "  deliveryclient:\n    addressOverrides: # the channels name these at addresses that do not work from here\n"
+                        + entries;
+    }
+
+    /** Values come from the network, so they must not be able to end their string. JSON's strings are YAML's too. */
+    private static String quoted(Object value) {
+        return Json.line(com.fasterxml.jackson.databind.node.TextNode.valueOf(value.toString()));
+    }
+}

@@ -1,0 +1,117 @@
+package dev.grapevine.cli.node.init;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Input;
+import dev.grapevine.cli.client.BlockClient;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.node.doctor.Contact;
+import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.MspId;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.msp.SerializedIdentity;
+
+/**
+ * The one node of the network that the user has named: a peer of any organisation, or an ordering node.
+ *
+ * @param authorities PEM certificates, one of which vouches for the node
+ * @param peer its identity, if it is a peer
+ */
+record EntryNode(String address, ByteString authorities, Optional<SerializedIdentity> peer) {
+    /** A channel as the node has it. */
+    record Channel(Block genesis, ChannelConfig config) {
+        String name() {
+            return config.channel().name();
+        }
+    }
+
+    /**
+     * The genesis block decides whom the peer trusts from then on. So it is taken only from a node that an authority vouches for which the
+     * user has.
+     *
+     * @throws CommandFailure if no such node answers
+     */
+    static EntryNode of(Contact contact, ByteString authorities) {
+        String address = contact.address();
+        if (contact.unreachable().isPresent()) {
+            throw new CommandFailure(
+                    address + " cannot be reached: " + contact.unreachable().get() + "; check --network");
+        }
+        if (contact.certificates().isEmpty()) {
+            throw new CommandFailure(address + " does not answer with TLS; check --network. For a network without TLS,"
+                    + " write the core.yaml yourself");
+        }
+        X509Certificate shown = contact.certificates().get(0);
+        if (!isVouchedFor(contact.certificates(), authorities)) {
+            throw new CommandFailure("the TLS certificate of " + address + " has expired, or is of an authority that is"
+                    + " not known here, " + shown.getIssuerX500Principal() + "; give that authority in --tls-ca");
+        }
+        if (!ClientChannels.isFor(Endpoint.parse(address).value().host(), shown)) {
+            throw new CommandFailure("the TLS certificate of " + address + " is for other hosts; it is that of "
+                    + shown.getSubjectX500Principal() + ". Name the node in --network as its certificate does");
+        }
+        return new EntryNode(address, authorities, contact.identity());
+    }
+
+    static boolean isVouchedFor(List<X509Certificate> chain, ByteString authorities) {
+        try {
+            TlsTrust.manager(new PemText("the TLS authorities", authorities).certificates())
+                    .checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
+            return true;
+        } catch (CertificateException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Fetches the genesis block and the current configuration of channels.
+     *
+     * @param wanted their names; none for all that the node is in, which only a peer of the own organisation tells
+     */
+    List<Channel> channels(Caller caller, SigningIdentity own, List<String> wanted) {
+        if (wanted.isEmpty() && peer.filter(caller::isOfOwnOrganisation).isEmpty()) {
+            throw new CommandFailure(address + " is " + (peer.isPresent() ? "of another organisation" : "no peer")
+                    + " and does not list its channels; name them with --channel, or a peer of your organisation in"
+                    + " --network");
+        }
+        try (Connection connection = caller.connect(address, own, authorities, true)) {
+            List<String> names = wanted.isEmpty() ? new PeerClient(connection).channels() : wanted;
+            BlockClient blocks = peer.isPresent() ? BlockClient.ofPeer(connection) : BlockClient.ofOrderer(connection);
+            return names.stream()
+                    .distinct()
+                    .map(name -> fetch(blocks, name, own.mspId()))
+                    .toList();
+        }
+    }
+
+    private Channel fetch(BlockClient blocks, String name, MspId organisation) {
+        Channel channel;
+        try {
+            channel = new Channel(
+                    blocks.block(name, 0),
+                    Input.accepted(
+                            ChannelConfig.ofBlock(blocks.configuration(name), SignatureProvider.bouncyCastle()),
+                            "the configuration of channel " + name + " cannot be used"));
+        } catch (CommandFailure refused) {
+            throw new CommandFailure(address + ", asked as a peer of " + organisation + ": " + refused.getMessage()
+                    + ". Check --channel and --msp-id. A peer that has joined with a snapshot has no genesis block;"
+                    + " name an ordering node in --network then");
+        }
+        if (channel.config().application().organisation(organisation).isEmpty()) {
+            throw new CommandFailure(organisation + " is no organisation of peers in channel " + name
+                    + "; have the channel's administrators add it, or check --from and --msp-id");
+        }
+        return channel;
+    }
+}

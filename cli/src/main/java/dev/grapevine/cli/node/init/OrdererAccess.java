@@ -1,0 +1,105 @@
+package dev.grapevine.cli.node.init;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.client.BlockClient;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.proto.Endpoint;
+import dev.grapevine.state.OrdererEndpoint;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How a peer on this machine gets blocks from the ordering nodes of its channels.
+ *
+ * @param reached the nodes that gave a block
+ * @param faults why the others did not
+ */
+record OrdererAccess(List<Route> reached, List<String> faults) {
+    /**
+     * The way to one ordering node.
+     *
+     * @param address at which it answers; the channel's configuration may name another one
+     * @param mutualTls whether it demands a TLS certificate of its callers
+     */
+    record Route(OrdererEndpoint orderer, String address, boolean mutualTls) {
+        boolean isOverride() {
+            return !address.equals(orderer.address());
+        }
+    }
+
+    /**
+     * Asks each ordering node for a block. Networks in containers name their nodes by hosts that only containers know, and publish the
+     * same ports elsewhere; so a node that does not answer is also looked for on the host that the user has named.
+     */
+    static OrdererAccess find(Caller caller, SigningIdentity own, List<EntryNode.Channel> channels, String entryHost) {
+        Map<String, Route> reached = new LinkedHashMap<>();
+        Map<String, String> faults = new LinkedHashMap<>();
+        for (EntryNode.Channel channel : channels) {
+            for (OrdererEndpoint orderer : OrdererEndpoint.of(channel.config())) {
+                if (reached.containsKey(orderer.address()) || faults.containsKey(orderer.address())) {
+                    continue;
+                }
+                for (Route route : candidates(orderer, entryHost)) {
+                    Optional<String> fault = fault(caller, own, route, channel.name());
+                    if (fault.isEmpty()) {
+                        faults.remove(orderer.address());
+                        reached.put(orderer.address(), route);
+                        break;
+                    }
+                    faults.putIfAbsent(
+                            orderer.address(), "ordering node " + orderer + " gives no blocks: " + fault.get());
+                }
+            }
+        }
+        return new OrdererAccess(List.copyOf(reached.values()), List.copyOf(faults.values()));
+    }
+
+    private static List<Route> candidates(OrdererEndpoint orderer, String entryHost) {
+        Stream<String> published = Endpoint.parse(orderer.address()).accepted().stream()
+                .map(named -> new Endpoint(entryHost, named.port()).toString());
+        return Stream.concat(Stream.of(orderer.address()), published)
+                .distinct()
+                .flatMap(address -> Stream.of(new Route(orderer, address, false), new Route(orderer, address, true)))
+                .toList();
+    }
+
+    private static Optional<String> fault(Caller caller, SigningIdentity own, Route route, String channel) {
+        ByteString authorities = Listing.joined(route.orderer().tlsRoots().stream());
+        try (Connection connection = caller.connect(route.address(), own, authorities, route.mutualTls())) {
+            BlockClient.ofOrderer(connection).newest(channel);
+            return Optional.empty();
+        } catch (CommandFailure failure) {
+            // What follows the semicolon names options of other commands.
+            return Optional.of(String.valueOf(failure.getMessage()).replaceFirst("(?s);.*", ""));
+        }
+    }
+
+    boolean needsMutualTls() {
+        return reached.stream().anyMatch(Route::mutualTls);
+    }
+
+    List<Route> overrides() {
+        return reached.stream().filter(Route::isOverride).toList();
+    }
+
+    /** One node is enough to go on with, and so is a peer of the organisation that has the blocks. */
+    List<Finding> findings(boolean hasBootstrapPeer) {
+        String remedy = "If it has another address from here, add that to peer.deliveryclient.addressOverrides.";
+        Finding.Level level = reached.isEmpty() && !hasBootstrapPeer ? Finding.Level.WRONG : Finding.Level.NOTE;
+        return Stream.concat(
+                        reached.stream()
+                                .map(route ->
+                                        Finding.good("ordering node " + route.orderer() + " gives blocks to this peer"
+                                                + (route.isOverride() ? " at " + route.address() : ""))),
+                        faults.stream()
+                                .map(fault ->
+                                        new Finding(level, fault, "peer.deliveryclient.addressOverrides", remedy)))
+                .toList();
+    }
+}
