@@ -7,6 +7,7 @@ import dev.grapevine.ledger.chain.RocksLedger;
 import dev.grapevine.ledger.chain.ValidationSettings;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.peer.replication.ChannelSettings;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,6 +61,8 @@ final class NodeChannels implements ChannelAdministration {
     private final ServedChannels open;
     /** The channel that an administrator wanted to join last, if this node failed. */
     private volatile Map<ChannelId, String> unjoined = Map.of();
+    /** The channels of a Go peer in this folder that could not be taken over, until they are joined or left. */
+    private final Map<ChannelId, String> notTakenOver = new ConcurrentHashMap<>();
 
     private final SnapshotJoining snapshots = new SnapshotJoining(this::joinWith);
     private final AtomicBoolean opening = new AtomicBoolean();
@@ -92,8 +96,14 @@ final class NodeChannels implements ChannelAdministration {
         whenOpened = listener;
     }
 
-    /** Opens every channel this node had joined when it last ran; one that cannot be opened is reported and left out. */
+    /** Opens every channel that this node, or a Go peer before it, had joined; one that cannot be opened is reported and left out. */
     synchronized void openAll() throws IOException {
+        notTakenOver.putAll(new Takeover(
+                        options.node().storage(),
+                        options.snapshots(),
+                        ledgers,
+                        options.node().provider())
+                .copyChains());
         Queue<ChannelId> left = new ConcurrentLinkedQueue<>(ledgers.joined());
         CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(() -> openEach(left), services))
                         .limit(LANES)
@@ -211,6 +221,7 @@ final class NodeChannels implements ChannelAdministration {
     private Verdict<ChannelId> create(ChannelId channel, Creation creation) {
         try {
             creation.run();
+            notTakenOver.remove(channel);
             unjoined = Map.of();
             return Verdict.accepted(channel);
         } catch (IllegalArgumentException | InvalidSnapshotException e) {
@@ -260,6 +271,7 @@ final class NodeChannels implements ChannelAdministration {
         if (wanted) {
             unjoined = Map.of();
         }
+        wanted |= notTakenOver.remove(channel) != null;
         boolean unopened = open.unopened().containsKey(channel);
         Optional<ServedChannel> left = open.remove(channel);
         if (left.isPresent()) {
@@ -300,7 +312,9 @@ final class NodeChannels implements ChannelAdministration {
                 .forEach(channel -> trust.exclusion(
                                 channel, options.node().identity().serialized())
                         .ifPresent(why -> excluded.put(channel, why.toString())));
-        return new ChannelFaults(unjoined, open.unopened(), excluded);
+        Map<ChannelId, String> failed = new TreeMap<>(notTakenOver);
+        failed.putAll(unjoined);
+        return new ChannelFaults(failed, open.unopened(), excluded);
     }
 
     /** Those that are open, for whoever asks for something in them. */

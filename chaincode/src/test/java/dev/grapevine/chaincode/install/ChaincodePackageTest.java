@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ChaincodePackageTest {
     private final ByteArrayOutputStream tar = new ByteArrayOutputStream();
@@ -44,6 +48,22 @@ class ChaincodePackageTest {
                 .isInstanceOf(EndorsementException.class)
                 .hasMessageStartingWith("could not parse as a chaincode install package: ")
                 .hasMessageContaining(why);
+    }
+
+    @Test
+    void ofAGoPeersFolderOnlyThoseOfServicesCountAsInstalled(@TempDir Path folder) throws IOException {
+        PackageFolder before = new PackageFolder(folder, () -> {});
+        for (String type : List.of("golang", "ccaas")) {
+            tar.reset();
+            before.add(ChaincodePackage.read(
+                    with("metadata.json", '0', "{\"type\": \"%s\", \"label\": \"%<s\"}".formatted(type))
+                            .with("code.tar.gz", '0', "code")
+                            .packed()));
+        }
+
+        assertThat(new PackageFolder(folder, () -> {}).ids())
+                .extracting(PackageId::label)
+                .containsExactly("ccaas");
     }
 
     @Test

@@ -151,6 +151,15 @@ public final class LedgerDirectory implements AutoCloseable {
         }
     }
 
+    /**
+     * Opens a channel's ledger only to append blocks from the node's own disk.
+     *
+     * @throws LedgerException if it is damaged or in use
+     */
+    public ChainImport importInto(ChannelId channel) {
+        return new ChainImport(ChainStore.open(channel, folders.of(channel)));
+    }
+
     /** Opens a channel's ledger that stores blocks and does not validate them. */
     public RocksLedger open(ChannelId channel, Scheduler loop) {
         return open(channel, loop, null);

@@ -1,0 +1,120 @@
+package dev.grapevine.ledger.takeover;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockData;
+import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.hyperledger.fabric.protos.common.BlockMetadata;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the blocks of one channel from a Go peer's files {@code blockfile_000000} and so on. A record is its length and then the number, the data
+ * hash, the previous hash, the counted envelopes and the counted metadata. Numbers are varints, and byte strings have their length before them.
+ */
+final class BlockFiles implements AutoCloseable {
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final Deque<Path> files;
+    private final long from;
+    private InputStream current = InputStream.nullInputStream();
+
+    private BlockFiles(List<Path> files, long from) {
+        this.files = new ArrayDeque<>(files);
+        this.from = from;
+    }
+
+    /** The blocks from a number on. Files that end before it are not read. */
+    static BlockFiles open(Path folder, long from) throws IOException {
+        List<Path> files;
+        try (Stream<Path> all = Files.list(folder)) {
+            files = all.filter(file -> file.getFileName().toString().matches("blockfile_\\d+"))
+                    .sorted()
+                    .toList();
+        }
+        int first = 0;
+        while (first + 1 < files.size() && firstNumber(files.get(first + 1)) <= from) {
+            first++;
+        }
+        return new BlockFiles(files.subList(first, files.size()), from);
+    }
+
+    private static long firstNumber(Path file) throws IOException {
+        try (InputStream start = Files.newInputStream(file)) {
+            CodedInputStream record = CodedInputStream.newInstance(start);
+            record.readRawVarint64();
+            return record.readRawVarint64();
+        } catch (InvalidProtocolBufferException endsBefore) {
+            return Long.MAX_VALUE;
+        }
+    }
+
+    /**
+     * The next block; empty at the end, and at a record that a crash has cut.
+     *
+     * @throws IOException if a record is no block
+     */
+    Optional<Block> next() throws IOException {
+        for (byte[] record = nextRecord(); record != null; record = nextRecord()) {
+            CodedInputStream fields = UnsafeByteOperations.unsafeWrap(record).newCodedInput();
+            fields.enableAliasing(true);
+            long number = fields.readRawVarint64();
+            if (number >= from) {
+                return Optional.of(Block.newBuilder()
+                        .setHeader(BlockHeader.newBuilder()
+                                .setNumber(number)
+                                .setDataHash(fields.readBytes())
+                                .setPreviousHash(fields.readBytes()))
+                        .setData(BlockData.newBuilder().addAllData(counted(fields)))
+                        .setMetadata(BlockMetadata.newBuilder().addAllMetadata(counted(fields)))
+                        .build());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<ByteString> counted(CodedInputStream fields) throws IOException {
+        List<ByteString> items = new ArrayList<>();
+        for (long left = fields.readRawVarint64(); left > 0; left--) {
+            items.add(fields.readBytes());
+        }
+        return items;
+    }
+
+    private byte @Nullable [] nextRecord() throws IOException {
+        int firstByte = current.read();
+        while (firstByte < 0) {
+            if (files.isEmpty()) {
+                return null;
+            }
+            current.close();
+            current = new BufferedInputStream(Files.newInputStream(files.remove()), BUFFER_BYTES);
+            firstByte = current.read();
+        }
+        try {
+            int length = CodedInputStream.readRawVarint32(firstByte, current);
+            byte[] record = current.readNBytes(Math.max(length, 0));
+            return record.length == length ? record : null;
+        } catch (InvalidProtocolBufferException cut) {
+            return null;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        current.close();
+    }
+}

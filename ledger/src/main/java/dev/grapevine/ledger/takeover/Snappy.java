@@ -1,0 +1,50 @@
+package dev.grapevine.ledger.takeover;
+
+import com.google.protobuf.CodedInputStream;
+import java.io.IOException;
+
+/** Unpacks Snappy's raw format, in which LevelDB stores the blocks of its tables. */
+final class Snappy {
+    private static final int LITERAL = 0;
+    private static final int NEAR_COPY = 1;
+    private static final int COPY = 2;
+    /** A literal's tag holds its length less one up to here; beyond, it says how many bytes hold that. */
+    private static final int LONGEST_IN_TAG = 59;
+
+    private Snappy() {}
+
+    /** @throws IndexOutOfBoundsException if the bytes are not of that format */
+    static byte[] unpack(byte[] packed) throws IOException {
+        CodedInputStream input = CodedInputStream.newInstance(packed);
+        byte[] output = new byte[input.readRawVarint32()];
+        int end = 0;
+        while (!input.isAtEnd()) {
+            int tag = littleEndian(input, 1);
+            int kind = tag & 3;
+            int rest = tag >> 2;
+            if (kind == LITERAL) {
+                int length = 1 + (rest <= LONGEST_IN_TAG ? rest : littleEndian(input, rest - LONGEST_IN_TAG));
+                System.arraycopy(input.readRawBytes(length), 0, output, end, length);
+                end += length;
+            } else {
+                int length = kind == NEAR_COPY ? 4 + (rest & 7) : 1 + rest;
+                int distance = kind == NEAR_COPY
+                        ? ((rest >> 3) << Byte.SIZE) | littleEndian(input, 1)
+                        : littleEndian(input, kind == COPY ? 2 : 4);
+                // Byte by byte, since a copy may overlap what it writes.
+                for (int stop = end + length; end < stop; end++) {
+                    output[end] = output[end - distance];
+                }
+            }
+        }
+        return output;
+    }
+
+    private static int littleEndian(CodedInputStream input, int bytes) throws IOException {
+        int value = 0;
+        for (int place = 0; place < bytes; place++) {
+            value |= Byte.toUnsignedInt(input.readRawByte()) << (place * Byte.SIZE);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.grapevine.peer;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.RecordedNetwork;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A peer is started with the identity and the folder of a Go peer. */
+class GoPeerFolderTest {
+    private static final ChannelId LAB = new ChannelId("lab");
+    private static final ChannelId OTHER = new ChannelId("other");
+
+    @TempDir
+    private Path folder;
+
+    private final NodeResources resources = NodeResources.create(1, 2);
+
+    @AfterEach
+    void close() {
+        resources.close();
+    }
+
+    private Path data() {
+        return folder.resolve("data");
+    }
+
+    private void unpack(String release) {
+        RecordedNetwork.unpack("go-peer/crypto.zip", folder);
+        RecordedNetwork.unpack("go-peer/" + release + ".zip", data());
+    }
+
+    private GossipPeer start() throws IOException {
+        Path msp = folder.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp");
+        GossipPeer peer = GossipPeer.create(
+                PeerOptions.embedded(msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), data()),
+                resources,
+                Meters.NONE);
+        peer.start().join();
+        return peer;
+    }
+
+    /** The commit hash is the last thing in a record, so the file ends with that of the last block. */
+    private void assertJudgedAsByTheGoPeer(GossipPeer peer, ChannelId channel, long last, String headerHash) {
+        ByteString file =
+                RecordedNetwork.bytes(data().resolve("ledgersData/chains/chains/" + channel + "/blockfile_000000"));
+        eventually(() -> {
+            Block block = peer.block(channel, last).join().orElseThrow();
+            ByteString commitHash = block.getMetadata().getMetadata(BlockMetadataIndex.COMMIT_HASH_VALUE);
+            assertThat(Hex.of(BlockHash.ofHeader(block.getHeader()))).isEqualTo(headerHash);
+            assertThat(commitHash).isNotEmpty().isEqualTo(file.substring(file.size() - commitHash.size()));
+        });
+    }
+
+    private Map<Path, ByteString> contents() throws IOException {
+        try (Stream<Path> files = Files.walk(data())) {
+            return files.filter(Files::isRegularFile).collect(Collectors.toMap(file -> file, RecordedNetwork::bytes));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v2.5.16", "v3.1.5"})
+    void hasItsChannelsWithItsVerdictsAndChangesNoneOfItsFiles(String release) throws IOException {
+        unpack(release);
+        Map<Path, ByteString> before = contents();
+
+        try (GossipPeer peer = start()) {
+            assertThat(peer.channels()).containsExactly(LAB, OTHER);
+            assertJudgedAsByTheGoPeer(
+                    peer, LAB, 30, "68d1c6798be185460d1be79f3c8634b6dcb548439bdbfd74be734f1567504c22");
+            assertJudgedAsByTheGoPeer(
+                    peer, OTHER, 3, "4b75a195c58fd46fa8a197f6356f55866bea37600e4ad2e8418fe78a4ba32501");
+        }
+
+        assertThat(contents()).containsAllEntriesOf(before);
+    }
+
+    @Test
+    void isNotHealthyWithoutAChannelThatCannotBeTakenOverUntilThatIsLeft() throws IOException {
+        unpack("v3.1.5");
+        Files.write(data().resolve("ledgersData/chains/chains/other/blockfile_000000"), new byte[0]);
+
+        try (GossipPeer peer = start()) {
+            assertThat(peer.health().join().toString()).contains("channel other", "cannot be taken over");
+
+            peer.leave(OTHER).join().value();
+
+            assertThat(peer.health().join().toString()).doesNotContain("channel other");
+        }
+    }
+}
