@@ -46,6 +46,7 @@ final class Validation implements BlockWriter {
     private final @Nullable TransientStore pushed;
     private volatile RocksStateStore state;
     private final ClaimComparison claims;
+    private final TransactionCounts counts;
     private final Consumer<List<ValidatedBlock>> listener;
     private final List<ValidatedBlock> decided = new ArrayList<>();
     private volatile long judged;
@@ -64,6 +65,7 @@ final class Validation implements BlockWriter {
             Consumer<List<ValidatedBlock>> listener) {
         this.claims =
                 new ClaimComparison(channel, meters.counter("ledger_verdict_differences", "channel", channel.name()));
+        this.counts = new TransactionCounts(channel, meters);
         this.channel = channel;
         this.chain = chain;
         this.settings = settings;
@@ -224,6 +226,7 @@ final class Validation implements BlockWriter {
     public void publish() {
         judged = Math.max(judged, state.savepoint().height());
         decided.forEach(claims::compare);
+        decided.forEach(counts::count);
         listener.accept(List.copyOf(decided));
         decided.clear();
     }

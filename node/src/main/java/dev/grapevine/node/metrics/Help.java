@@ -20,6 +20,7 @@ final class Help {
             Map.entry("gossip_rejected", "What was refused, by reason."),
             Map.entry("ledger_blockchain_height", "Number of blocks durably stored."),
             Map.entry("ledger_blockstorage_commit_time", "Seconds to write and sync one group of blocks."),
+            Map.entry("ledger_transaction_count", "Transactions that were validated, by validation code."),
             Map.entry("ledger_validated_height", "Number of blocks whose transactions have been validated."),
             Map.entry("ledger_validation_stopped", "1 if this peer cannot validate the channel any further, else 0."),
             Map.entry("ledger_wal_syncs", "Syncs of the write-ahead log; each may cover several blocks."),

@@ -2,7 +2,6 @@ package dev.grapevine.node.metrics;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.grapevine.proto.Meters;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -13,9 +12,9 @@ public final class JvmMeters {
     private static final double MILLIS = 1e3;
     private static final double NANOS = 1e9;
 
-    private final Meters meters;
+    private final PrometheusMeters meters;
 
-    private JvmMeters(Meters meters) {
+    private JvmMeters(PrometheusMeters meters) {
         this.meters = meters;
     }
 
@@ -34,7 +33,7 @@ public final class JvmMeters {
         set(ManagementFactory.getThreadMXBean().getThreadCount(), "jvm_threads_current");
         set(ManagementFactory.getRuntimeMXBean().getStartTime() / MILLIS, "process_start_time_seconds");
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-            set(system.getProcessCpuTime() / NANOS, "process_cpu_seconds_total");
+            meters.total("process_cpu_seconds_total").set(system.getProcessCpuTime() / NANOS);
         }
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
             set((double) unix.getOpenFileDescriptorCount(), "process_open_fds");

@@ -32,6 +32,11 @@ public final class PrometheusMeters implements Meters {
         return series(name, "histogram", Series.Histogram::new, Series.Histogram.class, labels);
     }
 
+    /** A counter whose total somebody else keeps, such as the operating system. */
+    Gauge total(String name, String... labels) {
+        return series(name, "counter", Series.Gauge::new, Series.Gauge.class, labels);
+    }
+
     private <S extends Series> S series(String name, String type, Supplier<S> make, Class<S> kind, String... labels) {
         Family family = families.computeIfAbsent(name, unknown -> new Family(name, type));
         return kind.cast(family.series(type, make, labels));

@@ -76,7 +76,7 @@ class PrometheusMetersTest {
 
         assertThat(meters.scrape())
                 .contains("jvm_memory_used_bytes{area=\"heap\"} ")
-                .contains("process_cpu_seconds_total ")
+                .contains("# TYPE process_cpu_seconds_total counter\nprocess_cpu_seconds_total ")
                 .contains("process_start_time_seconds ");
     }
 }
