@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.List;
 import picocli.CommandLine;
 
 /** One run of the command in this JVM, with what it printed. */
@@ -17,6 +18,11 @@ public record CommandRun(int exitCode, String out, String err) {
                 Grapevine.newCommandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
         int exitCode = command.execute(arguments);
         return new CommandRun(exitCode, out.toString(), err.toString());
+    }
+
+    /** Throws if the command would not take these arguments; runs nothing. */
+    public static void parse(List<String> arguments) {
+        Grapevine.newCommandLine().parseArgs(arguments.toArray(String[]::new));
     }
 
     /** Parses the output as JSON. */

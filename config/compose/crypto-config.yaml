@@ -1,0 +1,5 @@
+OrdererOrgs:
+  - {Name: Orderer, Domain: example.com, EnableNodeOUs: true, Specs: [{Hostname: orderer}]}
+PeerOrgs:
+  - {Name: Org1, Domain: org1.example.com, EnableNodeOUs: true, Template: {Count: 1, SANS: [localhost]}, Users: {Count: 1}}
+  - {Name: Org2, Domain: org2.example.com, EnableNodeOUs: true, Template: {Count: 1, SANS: [localhost]}, Users: {Count: 1}}
