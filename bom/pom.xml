@@ -28,7 +28,7 @@
   </scm>
 
   <properties>
-    <!-- Where the repository with the sources is. Nobody is there yet: set it before the first release; CONTRIBUTING.md has the rest. -->
+    <!-- Where the repository with the sources is. Nobody is there yet; config/release puts in the real address. -->
     <home>https://grapevine.example</home>
 
     <bouncycastle.version>1.87</bouncycastle.version>
