@@ -37,7 +37,7 @@
               <option>--config</option>
               <file>/etc/grapevine/core.yaml</file>
             </args>
-            <environment><MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX></environment>
+            <environment><MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX><LC_ALL>C.UTF-8</LC_ALL></environment>
             <user>1000:1000</user>
             <workingDirectory>/var/lib/grapevine</workingDirectory>
             <ports><gossip>7051</gossip><operations>9443</operations></ports>

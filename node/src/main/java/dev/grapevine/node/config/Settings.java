@@ -4,6 +4,7 @@ import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.proto.GoDuration;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -263,7 +264,13 @@ public final class Settings {
     }
 
     public Path resolve(String path) {
-        return folder.resolve(path).normalize();
+        try {
+            return folder.resolve(path).normalize();
+        } catch (InvalidPathException e) {
+            faults.add("'" + path + "' cannot be a path here: " + e.getReason()
+                    + ". Letters beyond ASCII need a locale with UTF-8, such as LC_ALL=C.UTF-8");
+            return folder;
+        }
     }
 
     /** The path of a file that must be there; a fault and a path that leads nowhere if it is not. */

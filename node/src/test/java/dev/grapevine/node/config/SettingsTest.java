@@ -54,6 +54,14 @@ class SettingsTest {
     }
 
     @Test
+    void aPathThatTheSystemCannotHaveIsAFaultLikeAnyOther() {
+        Settings settings = with("no\0path");
+        settings.path("key");
+
+        assertThatThrownBy(settings::requireNoFaults).hasMessageContainingAll("cannot be a path here", "LC_ALL");
+    }
+
+    @Test
     void takesZeroForNoLimit() {
         assertThat(with(0).limit("key", 7)).isEqualTo(Integer.MAX_VALUE);
         assertThat(with("").limit("key", 7)).isEqualTo(7);
