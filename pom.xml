@@ -36,6 +36,7 @@
     <module>micrometer</module>
     <module>examples/channel-follower</module>
     <module>examples/job-scheduler</module>
+    <module>examples/claims-contract</module>
     <module>testing/compatibility</module>
     <module>simulation</module>
     <module>cli</module>
@@ -105,6 +106,7 @@
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-services</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-orderer</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-peer-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
@@ -147,7 +149,7 @@
           <configuration>
             <dependencySets>
               <dependencySet>
-                <includes><include>dev.grapevine</include></includes>
+                <includes><include>dev.grapevine</include><include>com.example</include></includes>
                 <version>use-project-version</version>
                 <integrity>ignore</integrity>
               </dependencySet>

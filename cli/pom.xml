@@ -35,6 +35,11 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
+    <!-- Built before, and copied beside the command for the demonstration. It runs in a process of its own, with its own libraries. -->
+    <dependency>
+      <groupId>com.example</groupId><artifactId>claims-contract</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>com.networknt</groupId>
@@ -96,6 +101,26 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>contract-beside-the-jar</id>
+            <phase>package</phase>
+            <goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/demo</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../examples/claims-contract/target</directory>
+                  <includes><include>claims-contract.jar</include><include>lib/*.jar</include></includes>
+                </resource>
+              </resources>
             </configuration>
           </execution>
         </executions>

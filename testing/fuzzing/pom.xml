@@ -20,6 +20,7 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-cli</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-peer-node</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-services</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId><type>test-jar</type></dependency>
   </dependencies>
 

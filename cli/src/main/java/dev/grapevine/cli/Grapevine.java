@@ -21,6 +21,7 @@ import dev.grapevine.cli.node.OrdererCommand;
 import dev.grapevine.cli.simulate.SimulateCommand;
 import dev.grapevine.cli.simulate.SweepCommand;
 import dev.grapevine.cli.verify.VerifyCommand;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
@@ -79,6 +80,11 @@ public final class Grapevine {
     public static int run(String... arguments) {
         String[] words = asOption(arguments);
         return commandLineFor(List.of(words)).execute(words);
+    }
+
+    /** Runs one command, which prints results and errors to {@code out}; gives its exit code. */
+    public static int run(PrintWriter out, List<String> words) {
+        return commandLineFor(words).setOut(out).setErr(out).execute(words.toArray(String[]::new));
     }
 
     /** {@code help channel join} is {@code channel join --help}; picocli's own command knows one word only, and rejects further words. */

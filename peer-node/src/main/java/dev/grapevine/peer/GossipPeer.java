@@ -32,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -227,7 +228,10 @@ public final class GossipPeer extends GossipMember {
                 pages,
                 () -> runtime.ask(parts -> NetworkView.of(parts.member())),
                 channel -> parts().channels().open().find(channel).map(ServedChannel::readable),
-                this::health);
+                () -> health().thenCombine(
+                                runtime.onServices(() -> parts().chaincodes().faults()),
+                                (own, chaincodes) -> Stream.concat(own.stream(), chaincodes.stream())
+                                        .toList()));
     }
 
     /**

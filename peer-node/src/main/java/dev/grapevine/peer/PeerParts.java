@@ -1,6 +1,7 @@
 package dev.grapevine.peer;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.ledger.chain.LedgerDirectory;
 import dev.grapevine.ledger.chain.PrivateDataSettings;
@@ -21,6 +22,7 @@ import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.services.ChannelAccess;
+import dev.grapevine.services.endorser.HostedChaincodes;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Clock;
@@ -44,6 +46,7 @@ final class PeerParts implements NodeParts {
     private final PeerNode node;
     private final NodeChannels channels;
 
+    private final HostedChaincodes chaincodes;
     private final HealthWatch watch;
     private final List<ServerServiceDefinition> services;
 
@@ -75,8 +78,10 @@ final class PeerParts implements NodeParts {
                 resources.services());
         runtime.atEnd(channels::close);
         watch = new HealthWatch(runtime.loop(), node);
-        PeerServices forClients = new PeerServices(options, resources, runtime, node, channels, access);
-        services = forClients.all(forClients.chaincodes(), transport.tlsCertificateHash());
+        PeerServices forClients = new PeerServices(
+                options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
+        chaincodes = forClients.chaincodes();
+        services = forClients.all(chaincodes, transport.tlsCertificateHash());
     }
 
     private PeerPorts ports(ConfiguredTrust trust, GrpcTransport transport) {
@@ -119,6 +124,10 @@ final class PeerParts implements NodeParts {
         return node;
     }
 
+    HostedChaincodes chaincodes() {
+        return chaincodes;
+    }
+
     NodeChannels channels() {
         return channels;
     }
@@ -138,6 +147,7 @@ final class PeerParts implements NodeParts {
         runtime.atEnd(channels::freeze);
         runtime.loop().execute(watch::start);
         runtime.loop().every(OPENING, channels::openMissing);
+        runtime.loop().every(HostedChaincodes.REVIEW, chaincodes::review);
         log.info(
                 "channels: {}",
                 channels.open().names().isEmpty() ? "none yet" : channels.open().names());

@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
+import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.cluster.Roster;
 import dev.grapevine.cluster.admin.AdminGate;
 import dev.grapevine.cluster.admin.MemberAdmin;
@@ -17,6 +18,7 @@ import dev.grapevine.peer.config.ChaincodeSettings;
 import dev.grapevine.peer.config.GatewaySettings;
 import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.ChannelAccess;
 import dev.grapevine.services.ServedChannel;
@@ -29,6 +31,7 @@ import dev.grapevine.services.deliver.DeliverService;
 import dev.grapevine.services.discovery.DiscoveryService;
 import dev.grapevine.services.endorser.ChaincodeHost;
 import dev.grapevine.services.endorser.EndorserService;
+import dev.grapevine.services.endorser.EndorserSettings;
 import dev.grapevine.services.endorser.HostedChaincodes;
 import dev.grapevine.services.gateway.Connections;
 import dev.grapevine.services.gateway.GatewayPorts;
@@ -36,6 +39,7 @@ import dev.grapevine.services.gateway.GatewayService;
 import dev.grapevine.services.gateway.GatewayTimeouts;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +55,9 @@ record PeerServices(
         NodeRuntime<PeerParts> runtime,
         PeerNode node,
         NodeChannels administration,
-        ChannelAccess access) {
+        ChannelAccess access,
+        Meters meters,
+        EndorserMetrics metrics) {
 
     /** The chaincodes of applications. They are closed with the peer. */
     HostedChaincodes chaincodes() throws IOException {
@@ -66,6 +72,8 @@ record PeerServices(
                 settings.executeTimeout(),
                 settings.startTimeout(),
                 resources,
+                meters,
+                metrics,
                 new EndorsedPrivateData(administration, node, runtime.loop(), self.pkiId())::secure,
                 (channel, here) -> runtime.loop()
                         .execute(() -> node.channel(channel).ifPresent(joined -> joined.updateChaincodes(here))));
@@ -80,13 +88,12 @@ record PeerServices(
         ServiceSettings settings = options.services();
         ServedChannels channels = administration.open();
         VisiblePeers peers = new GossipedPeers(node, runtime.calls());
-        EndorserService endorser = new EndorserService(
-                channels, administration, access, options.node().identity(), chaincodes);
         boolean boundToTls =
                 options.node().tls().filter(NodeOptions.Tls::clientAuthRequired).isPresent();
 
         List<ServerServiceDefinition> services = new ArrayList<>();
-        services.add(GossipServer.forClients(endorser, Admission.limit(settings.endorserConcurrency())));
+        services.add(GossipServer.forClients(
+                endorser(chaincodes, settings.endorserConcurrency()), Admission.limit(settings.endorserConcurrency())));
         services.add(GossipServer.forClients(blockEvents(boundToTls), Admission.limit(settings.deliverConcurrency())));
         services.add(GossipServer.forClients(new SnapshotService(channels, access)));
         services.add(GossipServer.forClients(new AdminService(
@@ -94,13 +101,15 @@ record PeerServices(
                 administration,
                 access,
                 peers,
+                chaincodes::statuses,
                 MemberAdmin.Uses.of(runtime, new Roster(node)),
                 new AdminGate.Binding(boundToTls, tlsCertificateHash),
                 access.clock(),
                 ClientCertificates::current)));
         if (settings.discoveryEnabled() && settings.gateway().enabled()) {
             services.add(GossipServer.forClients(
-                    gateway(peers, endorser), Admission.limit(settings.gateway().concurrency())));
+                    gateway(peers, endorser(chaincodes, settings.gateway().concurrency())),
+                    Admission.limit(settings.gateway().concurrency())));
         }
         if (settings.discoveryEnabled()) {
             LocalRole role = settings.orgMembersAllowedAccess() ? LocalRole.MEMBER : LocalRole.ADMIN;
@@ -108,6 +117,19 @@ record PeerServices(
                     new DiscoveryService(channels, access, peers, role, boundToTls, ClientCertificates::current)));
         }
         return services;
+    }
+
+    private EndorserService endorser(HostedChaincodes chaincodes, int concurrency) {
+        ServiceSettings settings = options.services();
+        Optional<Duration> window =
+                settings.chaincode().checksTime() ? Optional.of(settings.authenticationTimeWindow()) : Optional.empty();
+        return new EndorserService(
+                administration.open(),
+                administration,
+                access,
+                options.node().identity(),
+                chaincodes,
+                new EndorserSettings(concurrency, window, metrics));
     }
 
     private BlockEventService blockEvents(boolean boundToTls) {

@@ -209,7 +209,7 @@ class ValidatingPeerTest {
                 Stream.of(arguments).map(ByteString::copyFromUtf8).toList());
         proposal.channel.setChannelId(CHANNEL.name());
         CompletableFuture<Response> answer = new CompletableFuture<>();
-        new EndorserService(peer.parts().channels().open(), open, open, self, open)
+        new EndorserService(peer.parts().channels().open(), open, open, self, open, ScriptedPeer.ENDORSER)
                 .processProposal(proposal.signed(), new StreamObserver<>() {
                     @Override
                     public void onNext(ProposalResponse response) {

@@ -1,16 +1,19 @@
 package dev.grapevine.services;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl.LocalRole;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -64,19 +67,38 @@ public record ChannelAccess(NetworkTrust trust, Clock clock) implements AccessCo
     }
 
     @Override
-    public Optional<Rejection> checkChannel(String channel, String resource, SignedData caller) {
-        return channel.isEmpty()
-                ? Optional.of(new Rejection("no-channel", resource + " belongs to a channel, and no channel is named"))
-                : checkChannel(new ChannelId(channel), resource, caller);
+    public Optional<Rejection> checkRight(String channel, String resource, ByteString identity) {
+        Optional<ChannelConfig> found =
+                ChannelId.isLegal(channel) ? trust.config(new ChannelId(channel)) : Optional.empty();
+        if (found.isEmpty()) {
+            return Optional.of(new Rejection(
+                    "no-channel", resource + " belongs to a channel, and no channel of this peer is named"));
+        }
+        ChannelConfig config = found.get();
+        String policy = policy(config, resource);
+        List<Signatory> signer = config.msps().deserialize(identity).accepted().stream()
+                .<Signatory>map(known -> principal -> known.satisfies(principal).isEmpty())
+                .toList();
+        return config.policy(policy)
+                .evaluate(signer)
+                .map(why -> new Rejection(
+                        why.reason(),
+                        "Failed evaluating policy on signed data during check policy on channel [" + channel
+                                + "] with policy [" + policy + "]: [" + why.detail() + "]"));
     }
 
     @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
-        String policy = trust.config(channel)
-                .map(config -> config.application().acls().get(resource))
-                .map(reference -> reference.startsWith("/") ? reference : APPLICATION + reference)
-                .orElse(DEFAULTS.getOrDefault(resource, ChannelConfig.READERS));
+        String policy =
+                trust.config(channel).map(config -> policy(config, resource)).orElse(ChannelConfig.READERS);
         return refusal(trust.evaluate(channel, policy, caller));
+    }
+
+    private static String policy(ChannelConfig config, String resource) {
+        String reference = config.application()
+                .acls()
+                .getOrDefault(resource, DEFAULTS.getOrDefault(resource, ChannelConfig.READERS));
+        return reference.startsWith("/") ? reference : APPLICATION + reference;
     }
 
     private Optional<Rejection> refusal(Verdict<Identity> verdict) {

@@ -1,17 +1,21 @@
 package dev.grapevine.services;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.endorser.ApplicationChaincodes;
+import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
+import dev.grapevine.services.endorser.EndorserSettings;
 import dev.grapevine.state.CatchUpProgress;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,6 +36,10 @@ import org.hyperledger.fabric.protos.peer.Response;
  */
 public final class ScriptedPeer implements ChannelAdministration, AccessControl, VisiblePeers, ApplicationChaincodes {
     public static final PkiId LEADER = new PkiId(ByteString.copyFromUtf8("who leads"));
+
+    /** Admits proposals of any age. */
+    public static final EndorserSettings ENDORSER =
+            new EndorserSettings(2500, Optional.empty(), new EndorserMetrics(Meters.NONE));
 
     /** The resources of channels that callers have asked for. */
     public final List<String> resources = new CopyOnWriteArrayList<>();
@@ -70,7 +78,7 @@ public final class ScriptedPeer implements ChannelAdministration, AccessControl,
     }
 
     @Override
-    public CompletableFuture<ProposalResponse> endorse(UnpackedProposal proposal) {
+    public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
         return CompletableFuture.completedFuture(ProposalResponse.newBuilder()
                 .setResponse(Response.newBuilder()
                         .setStatus(500)

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
+import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.GoDuration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,14 +19,13 @@ import java.util.regex.Pattern;
 /**
  * Where a chaincode is served, as {@code connection.json} in its package says.
  *
- * @param address host:port
  * @param dialTimeout how long a connection may take to stand
  * @param tls empty for plain text
  */
-public record ServiceAddress(String address, Duration dialTimeout, Optional<Tls> tls) {
+public record ServiceAddress(Endpoint address, Duration dialTimeout, Optional<Tls> tls) {
     private static final String FILE = "connection.json";
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(3);
-    private static final Pattern DURATION = Pattern.compile("(\\d+)(ms|s|m)");
+    private static final Duration LONGEST_DIAL = Duration.ofHours(1);
     /** A value that each peer fills in for itself; other expressions of Go's templates are refused. */
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{\\s*(.*?)\\s*}}");
 
@@ -36,9 +37,10 @@ public record ServiceAddress(String address, Duration dialTimeout, Optional<Tls>
      * @param roots who may vouch for the chaincode's certificate, in PEM
      * @param certificate what this peer shows, in PEM; empty for nothing
      * @param key the private key of that certificate, in PEM
+     * @param domain the name that the chaincode's certificate must have; empty for the host of the address
      */
-    public record Tls(String roots, String certificate, String key) {
-        /** Without the key. */
+    public record Tls(String roots, String certificate, String key, String domain) {
+        /** Leaves out the key. */
         @Override
         public String toString() {
             return certificate.isEmpty() ? "TLS" : "mutual TLS";
@@ -52,7 +54,7 @@ public record ServiceAddress(String address, Duration dialTimeout, Optional<Tls>
      * @throws IOException if the file cannot be read, saying what to do
      */
     public static ServiceAddress of(ChaincodePackage installed, Map<String, String> values) throws IOException {
-        ByteString file = Archive.files(installed.code()).get(FILE);
+        ByteString file = Archive.find(installed.code(), FILE).orElse(null);
         if (file == null) {
             throw new IOException("there is no " + FILE + " in code.tar.gz, which says where the chaincode is served");
         }
@@ -61,10 +63,11 @@ public record ServiceAddress(String address, Duration dialTimeout, Optional<Tls>
             fields.put(field.getKey(), fill(field.getValue(), values));
         }
         String address = fields.getOrDefault("address", "");
-        if (address.isEmpty()) {
-            throw new IOException(FILE + " has no address");
+        if (!Endpoint.parse(address).isAccepted()) {
+            throw new IOException("the address in " + FILE + " is '" + address + "', not host:port");
         }
-        return new ServiceAddress(address, duration(fields.getOrDefault("dial_timeout", "")), tls(fields));
+        return new ServiceAddress(
+                Endpoint.parse(address).value(), duration(fields.getOrDefault("dial_timeout", "")), tls(fields));
     }
 
     private static Map<String, String> fields(ByteString json) throws IOException {
@@ -103,16 +106,10 @@ public record ServiceAddress(String address, Duration dialTimeout, Optional<Tls>
         if (text.isEmpty()) {
             return DIAL_TIMEOUT;
         }
-        Matcher duration = DURATION.matcher(text);
-        if (!duration.matches()) {
-            throw new IOException("dial_timeout in " + FILE + " is '" + text + "', not a duration such as 10s");
-        }
-        long amount = Long.parseLong(duration.group(1));
-        return switch (duration.group(2)) {
-            case "ms" -> Duration.ofMillis(amount);
-            case "s" -> Duration.ofSeconds(amount);
-            default -> Duration.ofMinutes(amount);
-        };
+        return GoDuration.parse(text)
+                .filter(duration -> !duration.isZero() && duration.compareTo(LONGEST_DIAL) <= 0)
+                .orElseThrow(() -> new IOException("dial_timeout in " + FILE + " is '" + text
+                        + "', not a duration such as 10s, of an hour at most"));
     }
 
     private static Optional<Tls> tls(Map<String, String> fields) throws IOException {
@@ -124,13 +121,13 @@ public record ServiceAddress(String address, Duration dialTimeout, Optional<Tls>
             throw new IOException(FILE + " demands TLS and has no root_cert");
         }
         if (!Boolean.parseBoolean(fields.get("client_auth_required"))) {
-            return Optional.of(new Tls(roots, "", ""));
+            return Optional.of(new Tls(roots, "", "", fields.getOrDefault("domain", "")));
         }
         String certificate = fields.getOrDefault("client_cert", "");
         String key = fields.getOrDefault("client_key", "");
         if (certificate.isEmpty() || key.isEmpty()) {
             throw new IOException(FILE + " demands client authentication and lacks client_cert or client_key");
         }
-        return Optional.of(new Tls(roots, certificate, key));
+        return Optional.of(new Tls(roots, certificate, key, fields.getOrDefault("domain", "")));
     }
 }

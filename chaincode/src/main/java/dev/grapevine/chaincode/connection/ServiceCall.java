@@ -1,92 +1,133 @@
 package dev.grapevine.chaincode.connection;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
-import dev.grapevine.chaincode.conversation.Protocol;
+import dev.grapevine.chaincode.conversation.FairLimit;
+import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
-import dev.grapevine.ledger.simulator.EndorsementException;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
-import org.jspecify.annotations.Nullable;
 
-/** The call that carries the stream to one chaincode service. */
-final class ServiceCall implements ChaincodeStream.Wire, StreamObserver<ChaincodeMessage> {
+/** The gRPC call that carries the stream to one chaincode service. Messages wait here, within a limit, while the chaincode does not read. */
+final class ServiceCall extends ClientCall.Listener<ChaincodeMessage> implements ChaincodeStream.Wire {
     private final ManagedChannel channel;
     private final ServiceAddress address;
-    private final CompletableFuture<ChaincodeStream> ready = new CompletableFuture<>();
-    private @Nullable StreamObserver<ChaincodeMessage> requests;
-    private volatile @Nullable ChaincodeStream stream;
+    private final FairLimit memory;
+    private final ChaincodeStream stream;
+    private final ClientCall<ChaincodeMessage, ChaincodeMessage> call;
+    private final Queue<ChaincodeMessage> unsent = new ArrayDeque<>();
+    private boolean closed;
 
-    /** @param channel closed with the call */
-    ServiceCall(ManagedChannel channel, ServiceAddress address) {
+    /**
+     * Must be made outside of any client's gRPC context, or the stream would end with that client's call.
+     *
+     * @param channel closed with the call
+     */
+    ServiceCall(ManagedChannel channel, ServiceAddress address, PackageId id, StreamSettings settings) {
         this.channel = channel;
         this.address = address;
+        this.memory = settings.memory();
+        this.stream = new ChaincodeStream(id, settings, this);
+        this.call = channel.newCall(ChaincodeGrpc.getConnectMethod(), CallOptions.DEFAULT);
     }
 
-    /** Calls the service; completes when the chaincode has registered. */
-    CompletableFuture<ChaincodeStream> begin(PackageId id, Protocol protocol) {
-        ChaincodeStream begun = new ChaincodeStream(id, protocol, this);
-        stream = begun;
+    /** Calls the service. */
+    ChaincodeStream begin() {
         synchronized (this) {
-            requests = ChaincodeGrpc.newStub(channel).connect(this);
+            call.start(this, new Metadata());
         }
-        CompletableFuture<ChaincodeStream> unused = begun.ready().whenComplete((registered, failure) -> {
-            if (registered == null) {
-                ready.completeExceptionally(new EndorsementException(
-                        EndorsementException.text(failure) + " (at " + address.address() + ")"));
-            } else {
-                ready.complete(registered);
-            }
-        });
-        return ready;
+        call.request(1);
+        // A port that accepts connections and does not speak gRPC would keep the channel connecting for ever.
+        CompletableFuture.delayedExecutor(address.dialTimeout().toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> {
+                    if (!stream.ready().isDone() && channel.getState(false) == ConnectivityState.CONNECTING) {
+                        stream.end(unreachable("no connection within dial_timeout"));
+                    }
+                });
+        return stream;
     }
 
     @Override
-    public synchronized void send(ChaincodeMessage message) {
-        if (requests != null) {
-            requests.onNext(message);
+    public void send(ChaincodeMessage message) {
+        if (!offer(message)) {
+            stream.end("the chaincode at " + address.address() + " does not read what it is sent; restart it");
         }
     }
 
+    /** False if there is no room for the message. */
+    private synchronized boolean offer(ChaincodeMessage message) {
+        if (closed) {
+            return true;
+        }
+        if (unsent.isEmpty() && call.isReady()) {
+            call.sendMessage(message);
+            return true;
+        }
+        return memory.take(this, message.getSerializedSize()) && unsent.add(message);
+    }
+
+    @Override
+    public synchronized void onReady() {
+        while (!unsent.isEmpty() && call.isReady()) {
+            ChaincodeMessage next = unsent.remove();
+            memory.give(this, next.getSerializedSize());
+            call.sendMessage(next);
+        }
+    }
+
+    /** The end of the requests lets a shim stop in good order; a chaincode that ignores it is cut off a moment later. */
     @Override
     public synchronized void close() {
-        if (requests != null) {
-            requests.onCompleted();
-            requests = null;
-        }
-        channel.shutdown();
+        closed = true;
+        unsent.forEach(message -> memory.give(this, message.getSerializedSize()));
+        unsent.clear();
+        call.halfClose();
+        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run).execute(channel::shutdownNow);
     }
 
     @Override
-    public void onNext(ChaincodeMessage message) {
-        ChaincodeStream begun = stream;
-        if (begun != null) {
-            begun.receive(message);
+    public void onMessage(ChaincodeMessage message) {
+        stream.receive(message);
+        if (!stream.ended().isDone()) {
+            call.request(1);
         }
     }
 
     @Override
-    public void onError(Throwable failure) {
-        Status status = Status.fromThrowable(failure);
+    public void onClose(Status status, Metadata trailers) {
         Throwable cause = status.getCause();
-        ready.completeExceptionally(new EndorsementException("nobody answers at " + address.address() + ": "
-                + (status.getDescription() == null ? status.getCode().toString() : status.getDescription())
-                + (cause == null ? "" : ", " + cause.getMessage())));
-        end();
-    }
-
-    @Override
-    public void onCompleted() {
-        end();
-    }
-
-    private void end() {
-        ChaincodeStream begun = stream;
-        if (begun != null) {
-            begun.end();
+        String said = Objects.requireNonNullElse(
+                        status.getDescription(), status.getCode().name())
+                + (cause == null ? "" : ", " + rootMessage(cause));
+        if (stream.ready().isDone()) {
+            stream.end("the stream to the chaincode at " + address.address() + " has ended: " + said
+                    + "; see the chaincode's log");
+        } else if (cause instanceof SSLException || (cause != null && cause.getCause() instanceof SSLException)) {
+            stream.end(
+                    "TLS with " + address.address() + " fails: " + said
+                            + "; deploy the chaincode with the authority of its certificate, under a host name in that certificate, and with a client certificate if it asks for one");
+        } else {
+            stream.end(unreachable(said));
         }
+    }
+
+    private static String rootMessage(Throwable failure) {
+        return failure.getCause() == null ? String.valueOf(failure.getMessage()) : rootMessage(failure.getCause());
+    }
+
+    private String unreachable(String said) {
+        return "no chaincode answers at " + address.address() + (address.tls().isPresent() ? " with" : " without")
+                + " TLS: " + said + "; start it there, or deploy it with the address at which this peer reaches it";
     }
 }

@@ -3,20 +3,31 @@ package dev.grapevine.chaincode.conversation;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import java.util.List;
+import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.proto.Meters;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 
 /**
- * The peer's end of the stream to one running chaincode package, which carries all its transactions at the same time. Safe from any thread;
- * messages of one transaction have to come in their order.
+ * The peer's end of the stream to one running chaincode package, which carries all transactions of the package at the same time. Safe from
+ * any thread; the chaincode's messages have to come one after the other.
  */
 public final class ChaincodeStream {
-    /** What a chaincode's answer ends with where it has gone: gateways look for it and ask another peer. */
+    /** The end of the answer to a transaction whose chaincode has gone: gateways look for these words and ask another peer. */
     public static final String TERMINATED = "chaincode stream terminated";
+
+    /** The end of the answer to a transaction whose chaincode has taken too long. */
+    public static final String TIMEOUT = "timeout expired while executing transaction";
+
+    /** Messages outside of any transaction that a chaincode may send before the next transaction begins. */
+    static final int MAX_STRAY_MESSAGES = 10_000;
+
+    /** Characters of a chaincode's claimed id that get into messages and the log. */
+    private static final int MAX_ID = 300;
 
     /** The way to the chaincode. */
     public interface Wire {
@@ -34,128 +45,163 @@ public final class ChaincodeStream {
         void lost();
     }
 
-    private record Key(String channel, String id) {
-        static Key of(ChaincodeMessage message) {
-            return new Key(message.getChannelId(), message.getTxid());
-        }
-    }
+    private record Key(String channel, String id) {}
 
-    private enum State {
-        CREATED,
-        READY,
-        ENDED
-    }
-
-    private final PackageId expected;
-    private final Protocol protocol;
+    private final PackageId id;
+    private final StreamSettings settings;
     private final Wire wire;
     private final CompletableFuture<ChaincodeStream> ready = new CompletableFuture<>();
+    private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final Map<Key, Transaction> transactions = new ConcurrentHashMap<>();
-    private volatile State state = State.CREATED;
+    private final AtomicInteger stray = new AtomicInteger();
+    private volatile boolean stalled;
 
-    /** @param expected the package that should introduce itself */
-    public ChaincodeStream(PackageId expected, Protocol protocol, Wire wire) {
-        this.expected = expected;
-        this.protocol = protocol;
+    /** @param id the package that should introduce itself */
+    public ChaincodeStream(PackageId id, StreamSettings settings, Wire wire) {
+        this.id = id;
+        this.settings = settings;
         this.wire = wire;
     }
 
-    /** Completes when the chaincode has registered; fails with an {@link EndorsementException} if it is another one. */
+    PackageId id() {
+        return id;
+    }
+
+    Meters meters() {
+        return settings.meters();
+    }
+
+    /** A new account for what this chaincode makes the peer hold in one proposal. Close it. */
+    public MemoryAccount newAccount() {
+        return new MemoryAccount(settings.memory(), id);
+    }
+
+    /** Completes when the chaincode has registered; fails with an {@link EndorsementException} if the stream ends before. */
     public CompletableFuture<ChaincodeStream> ready() {
         return ready;
     }
 
+    /** Completes with the reason when the stream has ended. */
+    public CompletableFuture<String> ended() {
+        return ended;
+    }
+
     /** Takes a message of the chaincode. */
     public void receive(ChaincodeMessage message) {
-        if (message.getType() == ChaincodeMessage.Type.KEEPALIVE || state == State.ENDED) {
+        if (ended.isDone()) {
             return;
         }
-        if (state == State.CREATED) {
-            register(message);
-        } else if (!protocol.isOfTransaction(message.getType())) {
-            end();
-        } else {
+        if (message.getType() == ChaincodeMessage.Type.KEEPALIVE) {
+            countStray();
+        } else if (!ready.isDone() && message.getType() == ChaincodeMessage.Type.REGISTER) {
+            register(claimedId(message));
+        } else if (ready.isDone() && settings.protocol().isOfTransaction(message.getType())) {
             pass(message);
+        } else {
+            end("the chaincode has sent " + message.getType()
+                    + " where the protocol does not allow it; check that it uses an official shim");
         }
     }
 
-    private void register(ChaincodeMessage message) {
-        if (message.getType() != ChaincodeMessage.Type.REGISTER) {
-            end();
+    private void register(String claimed) {
+        if (!claimed.equals(id.text())) {
+            end("the chaincode runs as '" + claimed.substring(0, Math.min(claimed.length(), MAX_ID))
+                    + "', but was installed as '" + id + "'; start it with this package id");
             return;
         }
-        String name = name(message);
-        if (!name.equals(expected.text())) {
-            ready.completeExceptionally(new EndorsementException("the chaincode runs as '" + name
-                    + "', but was installed as '" + expected + "'; start it with this package id"));
-            end();
-            return;
-        }
-        state = State.READY;
         send(ChaincodeMessage.newBuilder()
                 .setType(ChaincodeMessage.Type.REGISTERED)
                 .build());
-        send(protocol.ready());
+        send(settings.protocol().ready());
         ready.complete(this);
     }
 
-    private static String name(ChaincodeMessage message) {
+    private static String claimedId(ChaincodeMessage message) {
         try {
-            return ChaincodeID.parseFrom(message.getPayload()).getName();
+            return BoundedParser.parse(message.getPayload(), ChaincodeID.getDefaultInstance())
+                    .getName();
         } catch (InvalidProtocolBufferException e) {
             return "";
         }
     }
 
     private void pass(ChaincodeMessage message) {
-        Transaction transaction = transactions.get(Key.of(message));
+        Transaction transaction = transactions.get(new Key(message.getChannelId(), message.getTxid()));
         if (transaction != null) {
             transaction.receive(message);
-        } else if (protocol.isRequest(message.getType())) {
+            return;
+        }
+        if (settings.protocol().isRequest(message.getType())) {
             send(StateRequests.failure(message, "no ledger context"));
+        }
+        countStray();
+    }
+
+    private void countStray() {
+        if (stray.incrementAndGet() > MAX_STRAY_MESSAGES) {
+            end("the chaincode has sent more than " + MAX_STRAY_MESSAGES
+                    + " messages outside of transactions; look for a loop that ignores errors");
         }
     }
 
     /**
      * Begins a transaction.
      *
-     * @throws EndorsementException if the chaincode is at work in it already
+     * @throws EndorsementException if the chaincode is at work in this transaction already, or has gone
      */
-    void begin(String channel, String id, Transaction transaction) {
-        if (transactions.putIfAbsent(new Key(channel, id), transaction) != null) {
-            throw new EndorsementException("error sending: txid: " + id + "(" + channel + ") exists");
+    void begin(String channel, String transactionId, Transaction transaction) {
+        Key key = new Key(channel, transactionId);
+        if (transactions.putIfAbsent(key, transaction) != null) {
+            throw new EndorsementException("error sending: txid: " + transactionId + "(" + channel + ") exists");
         }
-        if (state == State.ENDED) {
-            transactions.remove(new Key(channel, id));
+        if (ended.isDone()) {
+            transactions.remove(key);
             throw new EndorsementException("error sending: " + TERMINATED);
         }
+        stray.set(0);
     }
 
-    /** Ends a transaction: what the chaincode still says in it is of no use. */
-    void finish(String channel, String id) {
-        transactions.remove(new Key(channel, id));
+    /** Ends a transaction; later messages of the transaction are stray. */
+    void finish(String channel, String transactionId) {
+        transactions.remove(new Key(channel, transactionId));
+    }
+
+    /** Notes whether the chaincode has answered a transaction in time. */
+    void answered(boolean inTime) {
+        stalled = !inTime;
+    }
+
+    /** Whether the last transaction that has ended has run into its timeout. */
+    public boolean isStalled() {
+        return stalled;
     }
 
     void send(ChaincodeMessage message) {
-        if (state != State.ENDED) {
+        if (!ended.isDone()) {
             wire.send(message);
         }
     }
 
-    /** The stream has ended, or has to end. */
-    public void end() {
-        if (state != State.ENDED) {
-            state = State.ENDED;
+    /**
+     * Ends the stream and the transactions on it.
+     *
+     * @param why for operators, with what to do
+     */
+    public void end(String why) {
+        if (ended.complete(why)) {
             wire.close();
-            ready.completeExceptionally(new EndorsementException(TERMINATED));
-            List<Transaction> left = List.copyOf(transactions.values());
-            transactions.clear();
-            left.forEach(Transaction::lost);
+            ready.completeExceptionally(new EndorsementException(why));
+            transactions.values().forEach(Transaction::lost);
         }
     }
 
     /** Whether transactions can be begun. */
     public boolean isOpen() {
-        return state == State.READY;
+        return ready.isDone() && !ended.isDone();
+    }
+
+    /** Whether no transaction is under way. */
+    public boolean isIdle() {
+        return transactions.isEmpty();
     }
 }

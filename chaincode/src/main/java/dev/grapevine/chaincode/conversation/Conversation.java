@@ -9,12 +9,16 @@ import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.ChaincodeSpec;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * One transaction of one chaincode: the peer tells what to do, answers requests one after the other, and gets the result. All that happens in a
- * proposal, calls among chaincodes included, happens on one lane: an end of time must not take away what a request is reading.
+ * One transaction of one chaincode: the peer sends the call, answers the chaincode's requests one after the other, and gets the result. All
+ * work of a proposal, calls among chaincodes included, runs on one lane, so that a timeout never closes the snapshot that a request is reading.
  */
 public final class Conversation implements ChaincodeStream.Transaction {
+    private static final Logger log = LoggerFactory.getLogger(Conversation.class);
+
     /** Runs a chaincode that another chaincode calls. */
     @FunctionalInterface
     public interface Calls {
@@ -30,7 +34,8 @@ public final class Conversation implements ChaincodeStream.Transaction {
     private final Queue<ChaincodeMessage> waiting = new ArrayDeque<>();
     private final CompletableFuture<ChaincodeMessage> last = new CompletableFuture<>();
     private boolean calling;
-    private Runnable whenOver = () -> {};
+    private boolean hasLogged;
+    private Runnable stopTimer = () -> {};
 
     private Conversation(ChaincodeStream stream, Invocation invocation, Calls calls, Executor lane) {
         this.stream = stream;
@@ -44,22 +49,19 @@ public final class Conversation implements ChaincodeStream.Transaction {
      * Has a chaincode do its part of a transaction.
      *
      * @param lane runs one task at a time, this call among them
-     * @return the last message of the chaincode, on the lane; fails with an {@link EndorsementException} if there is none
      */
-    public static CompletableFuture<ChaincodeMessage> begin(
+    public static Conversation begin(
             ChaincodeStream stream, Invocation invocation, Calls calls, Deadlines deadlines, Executor lane) {
         Conversation conversation = new Conversation(stream, invocation, calls, lane);
         stream.begin(invocation.channelName(), invocation.proposal().transactionId(), conversation);
-        Runnable end = deadlines.begin(
-                () -> lane.execute(() -> conversation.fail("timeout expired while executing transaction")));
-        conversation.whenOver = end;
+        conversation.stopTimer = deadlines.begin(() -> lane.execute(conversation::timeOut));
         stream.send(conversation
                 .message(
                         invocation.input().getIsInit() ? ChaincodeMessage.Type.INIT : ChaincodeMessage.Type.TRANSACTION,
                         invocation.input().toByteString())
                 .setProposal(invocation.proposal().signed())
                 .build());
-        return conversation.last;
+        return conversation;
     }
 
     private ChaincodeMessage.Builder message(ChaincodeMessage.Type type, ByteString payload) {
@@ -70,9 +72,17 @@ public final class Conversation implements ChaincodeStream.Transaction {
                 .setChannelId(invocation.channelName());
     }
 
+    /** A message stays charged until the proposal is answered, since the simulator keeps the keys and values in it. */
     @Override
     public void receive(ChaincodeMessage message) {
-        lane.execute(() -> take(message));
+        try {
+            long unused = invocation.memory().charge(message.getSerializedSize());
+            lane.execute(() -> take(message));
+        } catch (MemoryAccount.ExceededException e) {
+            // The lane may be busy for a while, and a flood must not queue one task for each message meanwhile.
+            stream.finish(invocation.channelName(), invocation.proposal().transactionId());
+            lane.execute(() -> fail(EndorsementException.text(e)));
+        }
     }
 
     @Override
@@ -85,6 +95,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
             return;
         }
         if (message.getType() == ChaincodeMessage.Type.COMPLETED || message.getType() == ChaincodeMessage.Type.ERROR) {
+            stream.answered(true);
             finish();
             last.complete(message);
         } else if (calling) {
@@ -96,55 +107,125 @@ public final class Conversation implements ChaincodeStream.Transaction {
     }
 
     private void answer(ChaincodeMessage request) {
+        long begun = System.nanoTime();
+        stream.meters()
+                .counter(
+                        "chaincode_shim_requests_received",
+                        "type",
+                        request.getType().name(),
+                        "channel",
+                        invocation.channelName(),
+                        "chaincode",
+                        stream.id().text())
+                .increment();
         try {
             if (request.getType() == ChaincodeMessage.Type.INVOKE_CHAINCODE) {
-                call(request);
+                call(request, begun);
             } else {
-                reply(state.answer(request.getType(), request.getPayload()));
+                reply(request, state.answer(request.getType(), request.getPayload()), begun);
             }
         } catch (EndorsementException e) {
-            stream.send(StateRequests.failure(request, e.text()));
+            refuse(request, e.text(), begun);
+        } catch (MemoryAccount.ExceededException | IllegalStateException e) {
+            // The chaincode must not go on as if a key were missing, when the ledger has been closed for example.
+            fail(EndorsementException.text(e));
         }
     }
 
-    private void reply(ByteString payload) {
+    private void reply(ChaincodeMessage request, ByteString payload, long begun) {
         stream.send(message(ChaincodeMessage.Type.RESPONSE, payload).build());
+        count(request, true, begun);
     }
 
-    private void call(ChaincodeMessage request) {
+    /** The Java shim hides the text of an error from the contract, so the log has the first error of each transaction. */
+    private void refuse(ChaincodeMessage request, String why, long begun) {
+        stream.send(StateRequests.failure(request, why));
+        count(request, false, begun);
+        if (!hasLogged) {
+            hasLogged = true;
+            log.info(
+                    "refused {} of chaincode {} in transaction {}: {}",
+                    request.getType(),
+                    invocation.chaincode(),
+                    request.getTxid(),
+                    why);
+        }
+    }
+
+    private void count(ChaincodeMessage request, boolean success, long begun) {
+        String[] labels = {
+            "type",
+            request.getType().name(),
+            "channel",
+            invocation.channelName(),
+            "chaincode",
+            stream.id().text(),
+            "success",
+            Boolean.toString(success)
+        };
+        stream.meters().counter("chaincode_shim_requests_completed", labels).increment();
+        stream.meters().histogram("chaincode_shim_request_duration", labels).observe((System.nanoTime() - begun) / 1e9);
+    }
+
+    private void call(ChaincodeMessage request, long begun) {
         ChaincodeSpec callee = StateRequests.parse(request.getPayload(), ChaincodeSpec.getDefaultInstance());
         CompletableFuture<ChaincodeMessage> answer = calls.call(callee, invocation);
         calling = true;
         CompletableFuture<ChaincodeMessage> unused =
-                answer.whenComplete((said, failure) -> returned(request, said, failure));
+                answer.whenComplete((said, failure) -> lane.execute(() -> returned(request, said, failure, begun)));
     }
 
-    private void returned(ChaincodeMessage request, @Nullable ChaincodeMessage answer, @Nullable Throwable failure) {
+    private void returned(
+            ChaincodeMessage request, @Nullable ChaincodeMessage answer, @Nullable Throwable failure, long begun) {
         calling = false;
         if (last.isDone()) {
             return;
         }
         if (answer == null) {
-            stream.send(StateRequests.failure(request, EndorsementException.text(failure)));
+            refuse(request, EndorsementException.text(failure), begun);
         } else {
-            reply(answer.toByteString());
+            reply(request, answer.toByteString(), begun);
         }
         while (!calling && !waiting.isEmpty()) {
             take(waiting.remove());
         }
     }
 
-    private void fail(String why) {
+    private void timeOut() {
         if (!last.isDone()) {
+            stream.answered(false);
+            stream.meters()
+                    .counter(
+                            "chaincode_execute_timeouts",
+                            "chaincode",
+                            stream.id().text())
+                    .increment();
+            fail(ChaincodeStream.TIMEOUT);
+        }
+    }
+
+    /** Ends the transaction without the chaincode's answer, unless it has ended. On the lane. */
+    public void fail(String why) {
+        if (!last.isDone()) {
+            log.warn(
+                    "chaincode {} has not finished transaction {}: {}",
+                    invocation.chaincode(),
+                    invocation.proposal().transactionId(),
+                    why);
             finish();
             last.completeExceptionally(new EndorsementException("error sending: " + why));
         }
+    }
+
+    /** Completes with the last message of the chaincode, on the lane; fails with an {@link EndorsementException} if no last message comes. */
+    public CompletableFuture<ChaincodeMessage> last() {
+        return last;
     }
 
     private void finish() {
         stream.finish(invocation.channelName(), invocation.proposal().transactionId());
         state.close();
         waiting.clear();
-        whenOver.run();
+        stopTimer.run();
     }
 }

@@ -15,6 +15,7 @@ import org.hyperledger.fabric.protos.peer.ChaincodeInput;
  * @param channel the configuration of the channel in which it is called
  * @param simulator what it reads and writes
  * @param limits for queries and private data
+ * @param memory charged for what the chaincode makes the peer hold
  */
 public record Invocation(
         UnpackedProposal proposal,
@@ -22,7 +23,8 @@ public record Invocation(
         ChaincodeInput input,
         ChannelConfig channel,
         Simulator simulator,
-        Limits limits) {
+        Limits limits,
+        MemoryAccount memory) {
     /**
      * Settings that show in results.
      *

@@ -25,37 +25,45 @@ final class OpenQuery implements AutoCloseable {
     }
 
     private final Results results;
+    private final MemoryAccount memory;
     private final int limit;
     private final int batch;
     private List<ByteString> pending = new ArrayList<>();
     private int taken;
 
-    private OpenQuery(Results results, int limit, int batch) {
+    /** For the results of the last answer; the cursor holds about as many for the next answer. */
+    private long charged;
+
+    private OpenQuery(Results results, MemoryAccount memory, int limit, int batch) {
         this.results = results;
+        this.memory = memory;
         this.limit = limit;
         this.batch = batch;
     }
 
-    /** @param limit most results that the chaincode gets; it is not told of others */
-    static OpenQuery inBatches(Results results, int limit) {
-        return new OpenQuery(results, limit, BATCH);
+    /** @param limit most results that the chaincode gets; the chaincode is not told that there are more */
+    static OpenQuery inBatches(Results results, MemoryAccount memory, int limit) {
+        return new OpenQuery(results, memory, limit, BATCH);
     }
 
     /** A query whose results all come in the first answer. */
-    static OpenQuery ofPage(Results results, int limit) {
-        return new OpenQuery(results, limit, Integer.MAX_VALUE);
+    static OpenQuery ofPage(Results results, MemoryAccount memory, int limit) {
+        return new OpenQuery(results, memory, limit, Integer.MAX_VALUE);
     }
 
-    /** The next results. If more follow they are asked for under this id. */
+    /** The next results. If more follow, the chaincode asks for them under this id. */
     QueryResponse.Builder answer(String id) {
         List<ByteString> batchOfResults = pending;
         boolean more = false;
+        memory.refund(charged);
+        charged = 0;
         while (!more && taken < limit) {
             ByteString next = results.next();
             if (next == null) {
                 break;
             }
             taken++;
+            charged += memory.charge(next.size());
             if (batchOfResults.size() == batch) {
                 pending = new ArrayList<>(List.of(next));
                 more = true;
@@ -72,6 +80,8 @@ final class OpenQuery implements AutoCloseable {
 
     @Override
     public void close() {
+        memory.refund(charged);
+        charged = 0;
         results.close();
     }
 }

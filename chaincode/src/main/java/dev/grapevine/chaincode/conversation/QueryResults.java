@@ -22,16 +22,21 @@ final class QueryResults {
                 .toByteString();
     }
 
-    static OpenQuery.Results of(RangeScan range, ByteString namespace) {
+    static OpenQuery.Results of(RangeScan range, ByteString namespace, MemoryAccount memory) {
         return new OpenQuery.Results() {
             @Override
             public @Nullable ByteString next() {
-                return range.next() ? keyAndValue(namespace, range.key(), range.value()) : null;
+                if (!range.next()) {
+                    return null;
+                }
+                // The simulator keeps the key for the read set.
+                long unused = memory.charge(range.key().size());
+                return keyAndValue(namespace, range.key(), range.value());
             }
 
             @Override
             public void close() {
-                // The simulator closes it: a page still has to ask where the next one begins.
+                range.close();
             }
         };
     }

@@ -20,9 +20,13 @@ import org.hyperledger.fabric.protos.peer.QueryStateNext;
 
 /** The queries of a chaincode in one transaction: ranges, pages and histories, and what has been fetched of them. */
 final class StateQueries implements AutoCloseable {
+    /** Queries that a transaction may have begun and neither read to their end nor closed. */
+    static final int MAX_OPEN = 1_000;
+
     private final Simulator simulator;
     private final ByteString namespace;
     private final int limit;
+    private final MemoryAccount memory;
     private final PrivateAccess collections;
     private final Map<String, OpenQuery> open = new HashMap<>();
 
@@ -30,6 +34,7 @@ final class StateQueries implements AutoCloseable {
         this.simulator = invocation.simulator();
         this.namespace = ByteString.copyFromUtf8(invocation.chaincode());
         this.limit = invocation.limits().queryResults();
+        this.memory = invocation.memory();
         this.collections = collections;
     }
 
@@ -40,7 +45,7 @@ final class StateQueries implements AutoCloseable {
             case GET_HISTORY_FOR_KEY -> {
                 GetHistoryForKey request = StateRequests.parse(payload, GetHistoryForKey.getDefaultInstance());
                 yield begin(OpenQuery.inBatches(
-                        QueryResults.of(simulator.history(namespace, request.getKeyBytes())), limit));
+                        QueryResults.of(simulator.history(namespace, request.getKeyBytes())), memory, limit));
             }
             case QUERY_STATE_NEXT ->
                 next(StateRequests.parse(payload, QueryStateNext.getDefaultInstance())
@@ -72,25 +77,26 @@ final class StateQueries implements AutoCloseable {
                     QueryResults.of(
                             simulator.scanPrivate(collections.permit(request.getCollection(), Use.READ), start, end),
                             namespace),
+                    memory,
                     most));
         }
         if (page.getPageSize() == 0 && page.getBookmark().isEmpty()) {
-            return begin(OpenQuery.inBatches(QueryResults.of(simulator.scan(namespace, start, end), namespace), most));
+            return begin(OpenQuery.inBatches(
+                    QueryResults.of(simulator.scan(namespace, start, end), namespace, memory), memory, most));
         }
         return page(page.getBookmark().isEmpty() ? start : page.getBookmarkBytes(), end, most);
     }
 
     private ByteString page(ByteString start, ByteString end, int size) {
         RangeScan range = simulator.scanPage(namespace, start, end);
-        QueryResponse.Builder answer =
-                OpenQuery.ofPage(QueryResults.of(range, namespace), size).answer(newId());
-        return answer.setMetadata(QueryResponseMetadata.newBuilder()
-                        .setFetchedRecordsCount(answer.getResultsCount())
-                        .setBookmarkBytes(range.bookmark())
-                        .build()
-                        .toByteString())
-                .build()
-                .toByteString();
+        try (OpenQuery query = OpenQuery.ofPage(QueryResults.of(range, namespace, memory), memory, size)) {
+            QueryResponse.Builder answer = query.answer(newId());
+            QueryResponseMetadata metadata = QueryResponseMetadata.newBuilder()
+                    .setFetchedRecordsCount(answer.getResultsCount())
+                    .setBookmarkBytes(range.bookmark())
+                    .build();
+            return answer.setMetadata(metadata.toByteString()).build().toByteString();
+        }
     }
 
     private static String newId() {
@@ -100,6 +106,10 @@ final class StateQueries implements AutoCloseable {
     private ByteString begin(OpenQuery query) {
         String id = newId();
         open.put(id, query);
+        if (open.size() > MAX_OPEN) {
+            throw new IllegalStateException("the chaincode has more than " + MAX_OPEN
+                    + " queries open in one transaction; close each query that is not read to its end");
+        }
         return next(id);
     }
 

@@ -107,7 +107,15 @@ final class StateRequests implements AutoCloseable {
 
     private ByteString get(GetStateMultiple request) {
         GetStateMultipleResult.Builder values = GetStateMultipleResult.newBuilder();
-        request.getKeysList().asByteStringList().forEach(key -> values.addValues(get(request.getCollection(), key)));
+        long charged = 0;
+        for (ByteString key : request.getKeysList().asByteStringList()) {
+            ByteString value = get(request.getCollection(), key);
+            // The entry in the read set stays charged, the value only while the answer is built.
+            long unused = invocation.memory().charge(0);
+            charged += invocation.memory().charge(value.size());
+            values.addValues(value);
+        }
+        invocation.memory().refund(charged);
         return values.build().toByteString();
     }
 
@@ -172,6 +180,7 @@ final class StateRequests implements AutoCloseable {
     /** What came before a record that fails stays written. */
     private ByteString write(WriteBatchState batch) {
         for (WriteRecord next : batch.getRecList()) {
+            long unused = invocation.memory().charge(0);
             switch (next.getType()) {
                 case PUT_STATE -> put(next.getCollection(), next.getKeyBytes(), next.getValue());
                 case DEL_STATE -> put(next.getCollection(), next.getKeyBytes(), ByteString.EMPTY);

@@ -23,7 +23,9 @@ import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
  */
 public record ChaincodeParameters(
         ChaincodeEndorsementInfo endorsement, ChaincodeValidationInfo validation, CollectionConfigPackage collections) {
-    private static final String ENDORSEMENT_PLUGIN = "escc";
+    /** The only endorsement plugin that this peer has. */
+    public static final String ENDORSEMENT_PLUGIN = "escc";
+
     private static final String VALIDATION_PLUGIN = "vscc";
     private static final String POLICY = "/Channel/Application/Endorsement";
 

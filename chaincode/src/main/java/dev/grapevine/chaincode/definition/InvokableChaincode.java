@@ -17,9 +17,10 @@ import java.util.Optional;
  * @param version as endorsements name it
  * @param packageId the package that has to run
  * @param initRequired whether a first call has to initialise each version
+ * @param plugin the name of the endorsement plugin
  */
 public record InvokableChaincode(
-        String name, long sequence, String version, PackageId packageId, boolean initRequired) {
+        String name, long sequence, String version, PackageId packageId, boolean initRequired, String plugin) {
     /**
      * Finds a chaincode for a transaction, and records the look-up in the transaction's results, as Go peers do.
      *
@@ -60,7 +61,8 @@ public record InvokableChaincode(
                             definition.sequence(),
                             endorsement.getVersion(),
                             packageId,
-                            endorsement.getInitRequired());
+                            endorsement.getInitRequired(),
+                            endorsement.getEndorsementPlugin());
                 });
     }
 

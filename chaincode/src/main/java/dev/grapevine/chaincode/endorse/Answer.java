@@ -25,6 +25,7 @@ public record Answer(
         boolean endorsed,
         Optional<ChaincodeInterest> interest,
         Optional<TxPvtReadWriteSetWithConfigInfo> privateData) {
+    private static final int REFUSED = 400;
     private static final int ERROR = 500;
 
     /** A refusal of the peer, after which gateways ask another peer. */
@@ -42,11 +43,26 @@ public record Answer(
         return AnswerBuilder.ofSystemChaincode(proposal, response);
     }
 
-    /** The answer for the client. An endorsement signs payload and identity, as Fabric's own endorsement plugin does. */
-    public ProposalResponse signedBy(SigningIdentity peer) {
+    /** Whether the chaincode itself has answered, and not the peer in its place. */
+    public boolean isOfChaincode() {
+        return payload.isPresent() || response.getStatus() < ERROR;
+    }
+
+    boolean isClientError() {
+        return response.getStatus() >= REFUSED && response.getStatus() < ERROR;
+    }
+
+    /** The answer without an endorsement, for a client that wants only the result. */
+    public ProposalResponse unsigned() {
         ProposalResponse.Builder answer = ProposalResponse.newBuilder().setResponse(response);
         interest.ifPresent(answer::setInterest);
         payload.ifPresent(answer::setPayload);
+        return answer.build();
+    }
+
+    /** The answer for the client. An endorsement signs payload and identity, as Fabric's own endorsement plugin does. */
+    public ProposalResponse signedBy(SigningIdentity peer) {
+        ProposalResponse.Builder answer = unsigned().toBuilder();
         if (endorsed) {
             answer.setVersion(1)
                     .setEndorsement(Endorsement.newBuilder()

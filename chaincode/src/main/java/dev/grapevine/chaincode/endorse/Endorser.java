@@ -1,23 +1,25 @@
 package dev.grapevine.chaincode.endorse;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
+import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Rejection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.jspecify.annotations.Nullable;
 
-/** Answers proposals as Fabric's endorsers do, to the byte where it is signed. Safe from any thread. */
+/** Answers proposals as Fabric's endorsers do, to the byte where the answer is signed. Safe from any thread. */
 public final class Endorser {
+    private static final String EXPIRED = "expired-certificate";
+
     private final EndorserPorts ports;
 
     public Endorser(EndorserPorts ports) {
@@ -40,80 +42,119 @@ public final class Endorser {
         if (channel.isEmpty() && !call.channel().isEmpty()) {
             return refusal("channel '" + call.channel() + "' not found");
         }
-        call.requireGoodHeader();
-        requireMember(call);
-        channel.ifPresent(joined -> requireNew(call, joined));
-        Optional<Response> other = ports.others().apply(call);
-        if (other.isPresent()) {
-            return CompletableFuture.completedFuture(AnswerBuilder.ofSystemChaincode(call, other.get()));
+        requireValid(call);
+        try {
+            channel.ifPresent(joined -> requireNew(call, joined));
+            Optional<Response> other = ports.others().apply(call);
+            if (other.isPresent()) {
+                return CompletableFuture.completedFuture(AnswerBuilder.ofSystemChaincode(call, other.get()));
+            }
+            if (channel.isPresent() && !call.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
+                requireRight(call);
+            }
+            long begun = System.nanoTime();
+            return simulate(call, channel.orElse(null), lane).thenApply(answer -> {
+                ports.metrics().answered(call, answer.isOfChaincode(), begun);
+                return answer;
+            });
+        } catch (IllegalStateException noState) {
+            // Not an error of the call, after which a Go gateway would drop its connection to this peer.
+            return refusal("this peer cannot endorse at the moment: " + noState.getMessage());
         }
-        if (!call.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
-            requireRight(call);
-        }
-        return simulate(call, channel.orElse(null), lane);
     }
 
     private static CompletableFuture<Answer> refusal(String why) {
         return CompletableFuture.completedFuture(Answer.refusal(why));
     }
 
-    private void requireMember(UnpackedProposal call) {
-        ports.access().checkMember(call.channel(), call.creator()).ifPresent(why -> {
-            throw UnpackedProposal.invalid(
-                    "access denied: channel [" + call.channel() + "] creator org " + why.detail());
-        });
+    private void requireValid(UnpackedProposal call) {
+        try {
+            call.requireGoodHeader();
+            ports.access().checkMember(call.channel(), call.creator()).ifPresent(why -> {
+                throw why.reason().equals(EXPIRED)
+                        ? new ProposalException("proposal client identity expired")
+                        : UnpackedProposal.invalid(
+                                "access denied: channel [" + call.channel() + "] creator org " + why.detail());
+            });
+        } catch (ProposalException e) {
+            ports.metrics().invalid();
+            throw e;
+        }
     }
 
-    private static void requireNew(UnpackedProposal call, EndorsingChannel channel) {
+    private void requireNew(UnpackedProposal call, EndorsingChannel channel) {
         if (channel.hasTransaction(ByteString.copyFromUtf8(call.transactionId()))) {
+            ports.metrics().failed("endorser_duplicate_transaction_failures", call);
             throw new ProposalException("duplicate transaction found [" + call.transactionId() + "]. Creator ["
                     + Hex.of(call.signature().getCreator()) + "]");
         }
     }
 
     private void requireRight(UnpackedProposal call) {
-        if (!call.channel().isEmpty()) {
-            Optional<Rejection> refusal = ports.access().checkChannel(call.channel(), "peer/Propose", call.creator());
-            refusal.ifPresent(why -> {
-                throw new ProposalException(why.detail());
-            });
-        }
+        ports.access()
+                .checkRight(call.channel(), "peer/Propose", call.creator().identity())
+                .ifPresent(why -> {
+                    ports.metrics().failed("endorser_proposal_acl_failures", call);
+                    throw new ProposalException(why.detail());
+                });
     }
 
     private CompletableFuture<Answer> simulate(
             UnpackedProposal call, @Nullable EndorsingChannel channel, Executor lane) {
         @Nullable Simulator simulator = channel == null ? null : new Simulator(channel.moment(), call.transactionId());
         Execution execution = new Execution(call, ports, lane);
-        CompletableFuture<Answer> answer;
+        return CompletableFuture.completedFuture(execution)
+                .thenCompose(begun -> execute(begun, call, channel, simulator))
+                .whenComplete((answer, failure) -> {
+                    execution.close();
+                    if (simulator != null) {
+                        simulator.close();
+                    }
+                });
+    }
+
+    private CompletableFuture<Answer> execute(
+            Execution execution,
+            UnpackedProposal call,
+            @Nullable EndorsingChannel channel,
+            @Nullable Simulator simulator) {
+        Optional<InvokableChaincode> chaincode;
         try {
-            String version = execution.version(channel, simulator);
-            answer = execution
-                    .run(call.chaincode(), call.input(), channel, simulator)
-                    .handle((last, failure) -> last == null
-                            ? Answer.refusal("error in simulation: failed to execute transaction "
-                                    + call.transactionId() + ": " + EndorsementException.text(failure))
-                            : answer(call, channel, simulator, version, last));
+            chaincode = execution.proposed(channel, simulator);
         } catch (EndorsementException e) {
-            answer = refusal("make sure the chaincode " + call.chaincode()
-                    + " has been successfully defined on channel " + call.channel() + " and try again: " + e.text());
+            ports.metrics().failed("endorser_chaincode_instantiation_failures", call);
+            return refusal("make sure the chaincode " + call.chaincode() + " has been successfully defined on channel "
+                    + call.channel() + " and try again: " + e.text());
         }
-        return answer.whenComplete((given, failure) -> {
-            if (simulator != null) {
-                simulator.close();
+        AnswerBuilder builder = new AnswerBuilder(
+                call,
+                chaincode.map(InvokableChaincode::version).orElse(AnswerBuilder.SYSTEM_VERSION),
+                ports.limits().ownCollection());
+        String plugin = chaincode.map(InvokableChaincode::plugin).orElse(ChaincodeParameters.ENDORSEMENT_PLUGIN);
+        return execution.run(call.chaincode(), call.input(), channel, simulator).handle((last, failure) -> {
+            try {
+                if (last == null) {
+                    throw new EndorsementException("error in simulation: failed to execute transaction "
+                            + call.transactionId() + ": " + EndorsementException.text(failure));
+                }
+                return withPlugin(builder.build(last, channel, simulator), plugin, call);
+            } catch (EndorsementException e) {
+                ports.metrics().failed("endorser_proposal_simulation_failures", call);
+                return Answer.refusal(e.text());
             }
         });
     }
 
-    private Answer answer(
-            UnpackedProposal call,
-            @Nullable EndorsingChannel channel,
-            @Nullable Simulator simulator,
-            String version,
-            ChaincodeMessage last) {
-        try {
-            return new AnswerBuilder(call, version, ports.limits().ownCollection()).build(last, channel, simulator);
-        } catch (EndorsementException e) {
-            return Answer.refusal(e.text());
+    /** A definition may name an endorsement plugin that Go peers load; this peer has only the built-in plugin. */
+    private Answer withPlugin(Answer answer, String plugin, UnpackedProposal call) {
+        if (answer.endorsed() && !plugin.equals(ChaincodeParameters.ENDORSEMENT_PLUGIN)) {
+            ports.metrics().failed("endorser_endorsement_failures", call, "chaincodeerror", "false");
+            return Answer.refusal("endorsing with plugin failed: plugin with name " + plugin
+                    + " could not be used: plugin with name " + plugin + " wasn't found");
         }
+        if (answer.isClientError()) {
+            ports.metrics().failed("endorser_endorsement_failures", call, "chaincodeerror", "true");
+        }
+        return answer;
     }
 }

@@ -25,7 +25,7 @@ import org.hyperledger.fabric.protos.peer.Response;
  * @param streams opens the stream to a chaincode, or gives the open one; fails with a {@link
  *     dev.grapevine.ledger.simulator.EndorsementException}
  * @param lifecycle the chaincode that defines others
- * @param others system chaincodes that need no simulator; empty if a proposal is for none of them
+ * @param others system chaincodes that need no simulator; empty if a proposal is for another chaincode
  * @param deadlines for each chaincode that is called
  * @param lanes makes an executor that runs one task at a time, for one proposal
  */
@@ -39,4 +39,5 @@ public record EndorserPorts(
         Function<UnpackedProposal, Optional<Response>> others,
         Invocation.Limits limits,
         Deadlines deadlines,
-        Supplier<Executor> lanes) {}
+        Supplier<Executor> lanes,
+        EndorserMetrics metrics) {}

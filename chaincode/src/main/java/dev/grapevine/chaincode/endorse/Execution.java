@@ -1,8 +1,10 @@
 package dev.grapevine.chaincode.endorse;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Conversation;
 import dev.grapevine.chaincode.conversation.Invocation;
+import dev.grapevine.chaincode.conversation.MemoryAccount;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
@@ -10,9 +12,13 @@ import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
@@ -22,7 +28,7 @@ import org.hyperledger.fabric.protos.peer.Response;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the chaincodes of one proposal: the proposed chaincode, and the chaincodes that it calls. On the proposal's lane only. */
-final class Execution {
+final class Execution implements AutoCloseable {
     /** Set by the first call that initialises a version of a chaincode. */
     private static final ByteString INITIALISED = ByteString.copyFromUtf8("\0\uDBFF\uDFFFinitialized");
 
@@ -30,9 +36,15 @@ final class Execution {
     private static final Map<String, String> NOT_FOR_CHAINCODES =
             Map.of("cscc", "", "qscc", " because of potential for deadlocks");
 
+    private static final String OVER = "the calling chaincode has ended";
+
     private final UnpackedProposal proposal;
     private final EndorserPorts ports;
     private final Executor lane;
+    private final Map<ChaincodeStream, MemoryAccount> accounts = new HashMap<>();
+    private final Set<Conversation> running = new HashSet<>();
+    private @Nullable InvokableChaincode proposed;
+    private boolean closed;
 
     Execution(UnpackedProposal proposal, EndorserPorts ports, Executor lane) {
         this.proposal = proposal;
@@ -41,18 +53,19 @@ final class Execution {
     }
 
     /**
-     * The version of the proposed chaincode, as endorsements name it.
+     * The proposed chaincode; empty for {@code _lifecycle}.
      *
      * @throws EndorsementException if the chaincode cannot be invoked here
      */
-    String version(@Nullable EndorsingChannel channel, @Nullable Simulator simulator) {
+    Optional<InvokableChaincode> proposed(@Nullable EndorsingChannel channel, @Nullable Simulator simulator) {
         if (proposal.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
-            return AnswerBuilder.SYSTEM_VERSION;
+            return Optional.empty();
         }
         if (channel == null || simulator == null) {
             throw new EndorsementException("could not get channel config for channel ''");
         }
-        return find(proposal.chaincode(), channel, simulator).version();
+        proposed = find(proposal.chaincode(), channel, simulator);
+        return Optional.of(proposed);
     }
 
     private InvokableChaincode find(String name, EndorsingChannel channel, Simulator simulator) {
@@ -77,7 +90,7 @@ final class Execution {
                 throw new EndorsementException("no channel is named");
             }
             return launch(name, input, channel, simulator);
-        } catch (EndorsementException e) {
+        } catch (EndorsementException | IllegalStateException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -86,23 +99,47 @@ final class Execution {
             String name, ChaincodeInput input, EndorsingChannel channel, Simulator simulator) {
         InvokableChaincode chaincode;
         try {
-            chaincode = find(name, channel, simulator);
+            // The proposed chaincode is the first to run, and has just been looked up.
+            chaincode = proposed != null && accounts.isEmpty() ? proposed : find(name, channel, simulator);
         } catch (EndorsementException e) {
             throw new EndorsementException("invalid invocation: [channel " + channel.name()
                     + "] failed to get chaincode container info for " + name + ": " + e.text());
         }
         initialise(chaincode, input.getIsInit(), simulator);
-        Invocation invocation = new Invocation(proposal, name, input, channel.config(), simulator, ports.limits());
+        // A failure, too, is handled on the lane, since the end of the proposal closes the simulator.
         return ports.streams()
                 .apply(chaincode.packageId())
-                .thenComposeAsync(
-                        stream -> Conversation.begin(
-                                stream,
-                                invocation,
-                                (callee, caller) -> call(callee, caller, channel),
-                                ports.deadlines(),
-                                lane),
-                        lane);
+                .handleAsync(this::connected, lane)
+                .thenCompose(stream -> {
+                    MemoryAccount memory = accounts.computeIfAbsent(stream, ChaincodeStream::newAccount);
+                    return converse(
+                            stream,
+                            new Invocation(proposal, name, input, channel.config(), simulator, ports.limits(), memory),
+                            channel);
+                });
+    }
+
+    private ChaincodeStream connected(@Nullable ChaincodeStream stream, @Nullable Throwable failure) {
+        if (stream == null || closed) {
+            throw new EndorsementException(closed ? OVER : EndorsementException.text(failure));
+        }
+        return stream;
+    }
+
+    private CompletableFuture<ChaincodeMessage> converse(
+            ChaincodeStream stream, Invocation invocation, EndorsingChannel channel) {
+        Conversation conversation = Conversation.begin(
+                stream, invocation, (callee, caller) -> call(callee, caller, channel), ports.deadlines(), lane);
+        running.add(conversation);
+        return conversation.last().whenComplete((last, failure) -> running.remove(conversation));
+    }
+
+    /** Ends the callees that outlive their caller, which would go on reading a snapshot that is released. */
+    @Override
+    public void close() {
+        closed = true;
+        List.copyOf(running).forEach(callee -> callee.fail(OVER));
+        accounts.values().forEach(MemoryAccount::close);
     }
 
     private static void initialise(InvokableChaincode chaincode, boolean isInit, Simulator simulator) {
@@ -187,7 +224,10 @@ final class Execution {
     private void requireRight(CalledName called, EndorsingChannel channel) {
         if (!called.isSystem()) {
             ports.access()
-                    .checkChannel(channel.name(), "peer/ChaincodeToChaincode", proposal.creator())
+                    .checkRight(
+                            channel.name(),
+                            "peer/ChaincodeToChaincode",
+                            proposal.creator().identity())
                     .ifPresent(refusal -> {
                         throw new EndorsementException(refusal.detail());
                     });

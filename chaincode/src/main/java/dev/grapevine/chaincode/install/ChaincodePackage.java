@@ -9,6 +9,7 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -35,7 +36,7 @@ public record ChaincodePackage(String label, String type, ByteString code, ByteS
      */
     public static ChaincodePackage read(ByteString file) {
         try {
-            Map<String, ByteString> files = Archive.files(file);
+            Map<String, ByteString> files = Archive.files(file, Set.of(METADATA, CODE));
             Metadata metadata = Metadata.read(part(files, METADATA));
             if (!LABEL.matcher(metadata.label()).matches()) {
                 throw new IOException("invalid label '" + metadata.label()

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -96,6 +97,7 @@ public final class PackageFolder implements InstalledPackages {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.TRUNCATE_EXISTING)) {
+                keepToOwner(unfinished);
                 for (var part : installed.file().asReadOnlyByteBufferList()) {
                     while (part.hasRemaining()) {
                         channel.write(part);
@@ -109,5 +111,12 @@ public final class PackageFolder implements InstalledPackages {
         }
         files.put(id, file);
         whenAdded.run();
+    }
+
+    /** A package may hold the private key with which this peer calls the chaincode. */
+    private static void keepToOwner(Path file) throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.MspId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
 
 /** Checks a definition that somebody wants to approve or commit, with Fabric's texts. */
 final class DefinitionInput {
-    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9]+([-_][a-zA-Z0-9]+)*");
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9]++(?:[-_][a-zA-Z0-9]++)*+");
     private static final Pattern VERSION = Pattern.compile("[A-Za-z0-9_.+-]+");
     private static final Pattern COLLECTION = Pattern.compile("[A-Za-z0-9-][A-Za-z0-9_-]*");
     private static final Set<String> SYSTEM = Set.of("cscc", "escc", "lscc", "qscc", "vscc");
@@ -95,7 +96,9 @@ final class DefinitionInput {
                 place + "error in member org policy: signature policy is not an OR concatenation, NOutOf "
                         + policy.getRule().getNOutOf().getN());
         for (MSPPrincipal principal : policy.getIdentitiesList()) {
-            String mspId = PrincipalOrganisation.of(principal);
+            String mspId = dev.grapevine.crypto.policy.SignaturePolicy.organisation(principal)
+                    .map(MspId::name)
+                    .orElse("");
             require(
                     call.organisations().contains(mspId),
                     place + "collection member '" + mspId + "' is not part of the channel");

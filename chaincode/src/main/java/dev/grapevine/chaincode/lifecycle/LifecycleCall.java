@@ -10,6 +10,7 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,12 @@ record LifecycleCall(
      * @param mspId the organisation of the peer
      * @param protocol whose answers are given where releases differ
      */
-    record Peer(String mspId, Protocol protocol, InstalledPackages packages, ChannelDefinitions definitions) {}
+    record Peer(
+            String mspId,
+            Protocol protocol,
+            InstalledPackages packages,
+            Map<String, String> templateValues,
+            ChannelDefinitions definitions) {}
 
     Simulator state() {
         if (simulator == null) {

@@ -99,14 +99,16 @@ public final class LifecycleChaincode {
     /**
      * @param mspId the organisation of this peer
      * @param protocol whose answers are given where releases differ
+     * @param templateValues for the templates in the addresses of chaincodes
      */
     public LifecycleChaincode(
             String mspId,
             Protocol protocol,
             InstalledPackages packages,
+            Map<String, String> templateValues,
             ChannelDefinitions definitions,
             Access access) {
-        this.peer = new LifecycleCall.Peer(mspId, protocol, packages, definitions);
+        this.peer = new LifecycleCall.Peer(mspId, protocol, packages, templateValues, definitions);
         this.access = access;
     }
 
@@ -121,7 +123,10 @@ public final class LifecycleChaincode {
     }
 
     private static PackageFunctions packages(LifecycleCall call) {
-        return new PackageFunctions(call.peer().packages(), call.peer().definitions());
+        return new PackageFunctions(
+                call.peer().packages(),
+                call.peer().templateValues(),
+                call.peer().definitions());
     }
 
     /**
@@ -173,7 +178,10 @@ public final class LifecycleChaincode {
         }
         return (function.forAdministrators()
                         ? access.checkLocalAdmin(proposal.creator())
-                        : access.checkChannel(proposal.channel(), "_lifecycle/" + name, proposal.creator()))
+                        : access.checkRight(
+                                proposal.channel(),
+                                "_lifecycle/" + name,
+                                proposal.creator().identity()))
                 .map(Rejection::detail);
     }
 

@@ -1,11 +1,13 @@
 package dev.grapevine.chaincode.lifecycle;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.connection.ServiceAddress;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +20,8 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodeResul
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodesResult;
 
 /** Installs packages and answers queries for installed packages. */
-record PackageFunctions(InstalledPackages packages, ChannelDefinitions definitions) {
+record PackageFunctions(
+        InstalledPackages packages, Map<String, String> templateValues, ChannelDefinitions definitions) {
     InstallChaincodeResult install(InstallChaincodeArgs arguments) {
         ChaincodePackage installed = ChaincodePackage.read(arguments.getChaincodeInstallPackage());
         PackageId id = installed.id();
@@ -29,6 +32,11 @@ record PackageFunctions(InstalledPackages packages, ChannelDefinitions definitio
             throw new EndorsementException("could not build chaincode: this peer runs chaincode as a service, and the"
                     + " package is of type '" + installed.type() + "'. Build the chaincode into a program or an image"
                     + " that runs by itself, and pack its connection.json as type " + ChaincodePackage.SERVICE);
+        }
+        try {
+            ServiceAddress unused = ServiceAddress.of(installed, templateValues);
+        } catch (IOException e) {
+            throw new EndorsementException("could not build chaincode: " + e.getMessage());
         }
         packages.add(installed);
         return InstallChaincodeResult.newBuilder()

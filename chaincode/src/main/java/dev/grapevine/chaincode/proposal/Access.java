@@ -1,5 +1,6 @@
 package dev.grapevine.chaincode.proposal;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.Rejection;
 import java.util.Optional;
@@ -20,6 +21,7 @@ public interface Access {
      * Why a caller may not use a resource of a channel; empty if the caller may.
      *
      * @param resource Fabric's name of the resource, such as {@code peer/Propose}
+     * @param identity of a caller whose signature {@link #checkMember} has verified; it is not verified a second time
      */
-    Optional<Rejection> checkChannel(String channel, String resource, SignedData caller);
+    Optional<Rejection> checkRight(String channel, String resource, ByteString identity);
 }

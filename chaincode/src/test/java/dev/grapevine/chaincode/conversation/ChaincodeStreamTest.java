@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.Meters;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
@@ -15,8 +16,8 @@ class ChaincodeStreamTest {
     private final List<ChaincodeMessage.Type> said = new ArrayList<>();
     private boolean closed;
 
-    private final ChaincodeStream stream =
-            new ChaincodeStream(new PackageId("basic_1.0:00ff"), Protocol.V3, new ChaincodeStream.Wire() {
+    private final ChaincodeStream stream = new ChaincodeStream(
+            new PackageId("basic_1.0:00ff"), StreamSettings.of(Protocol.V3, Meters.NONE), new ChaincodeStream.Wire() {
                 @Override
                 public void send(ChaincodeMessage message) {
                     said.add(message.getType());
@@ -70,6 +71,19 @@ class ChaincodeStreamTest {
 
         assertThat(said).containsExactly(ChaincodeMessage.Type.ERROR);
         assertThat(closed).isFalse();
+    }
+
+    @Test
+    void aFloodOutsideOfTransactionsEndsTheStream() {
+        register("basic_1.0:00ff");
+
+        for (int count = 0; count < ChaincodeStream.MAX_STRAY_MESSAGES; count++) {
+            stream.receive(message(ChaincodeMessage.Type.KEEPALIVE));
+        }
+        assertThat(closed).isFalse();
+        stream.receive(message(ChaincodeMessage.Type.GET_STATE));
+
+        assertThat(stream.ended().getNow("")).contains("messages outside of transactions");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.connection.ServiceAddress;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import java.io.ByteArrayOutputStream;
@@ -11,9 +12,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChaincodePackageTest {
     private final ByteArrayOutputStream tar = new ByteArrayOutputStream();
@@ -109,6 +113,55 @@ class ChaincodePackageTest {
         tar.writeBytes(header);
 
         refused(packed(), "more than");
+    }
+
+    @Test
+    void isRefusedWhenLittleUnpacksToMuch() throws IOException {
+        refused(with("code.tar.gz", '0', "\0".repeat(8 << 20)).packed(), "more than");
+    }
+
+    @Test
+    void isRefusedWhenAFileHasANegativeSize() throws IOException {
+        byte[] header = new byte[512];
+        put(header, 0, "code.tar.gz");
+        put(header, 124, "-1");
+        tar.writeBytes(header);
+
+        refused(packed(), "no tar archive");
+    }
+
+    private ServiceAddress address(String name, String json) throws IOException {
+        tar.reset();
+        ByteString code = with(name, '0', json).packed();
+        return ServiceAddress.of(
+                new ChaincodePackage("label", ChaincodePackage.SERVICE, code, code), Map.of("peername", "peer0"));
+    }
+
+    @Test
+    void itsAddressMayBeATemplateAndNeedsNoTimeout() throws IOException {
+        ServiceAddress address = address("./connection.json", "{\"address\": \"{{.peername}}-basic:9999\"}");
+
+        assertThat(address.address()).hasToString("peer0-basic:9999");
+        assertThat(address.dialTimeout()).hasSeconds(3);
+        assertThat(address.tls()).isEmpty();
+        assertThat(address("connection.json", "{\"address\": \"a:1\", \"dial_timeout\": \"1m30s\"}")
+                        .dialTimeout())
+                .hasSeconds(90);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    [] | holds no object
+    {} | not host:port
+    {"address": "{{.other}}:1"} | has no such value
+    {"address": "a:1", "dial_timeout": "99999999999999999999s"} | not a duration
+    {"address": "a:1", "tls_required": true} | has no root_cert
+    {"address": "a:1", "tls_required": true, "root_cert": "x", "client_auth_required": true} | lacks client_cert
+    """)
+    void aFaultInItsAddressIsNamed(String json, String fault) {
+        assertThatThrownBy(() -> address("connection.json", json))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(fault);
     }
 
     @Test

@@ -1,16 +1,14 @@
 package dev.grapevine.cli.chaincode;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.GatewayClient;
-import dev.grapevine.cli.client.LifecycleClient;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionsResult.ChaincodeDefinition;
+import java.util.Map;
+import java.util.TreeMap;
+import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "chaincode",
         description = "Deploy chaincodes that run as services, and call their functions.",
         mixinStandardHelpOptions = true,
-        subcommands = DeployCommand.class)
+        subcommands = {DeployCommand.class, ListCommand.class})
 public final class ChaincodeCommand {
     /** The function that is called. */
     private static final class Call {
@@ -35,8 +33,19 @@ public final class ChaincodeCommand {
         @Parameters(arity = "1..*", paramLabel = "FUNCTION [ARGUMENT...]", description = "What to call, and with what.")
         private List<String> words = List.of();
 
-        List<ByteString> arguments() {
-            return words.stream().map(ByteString::copyFromUtf8).toList();
+        @Option(
+                names = "--transient",
+                paramLabel = "KEY=VALUE",
+                description = "Data for the chaincode that does not get into the ledger.")
+        private Map<String, String> transientData = new TreeMap<>();
+
+        GatewayClient.Call of(boolean init) {
+            ChaincodeInput input = GatewayClient.Call.of(chaincode, words).input().toBuilder()
+                    .setIsInit(init)
+                    .build();
+            Map<String, ByteString> data = new TreeMap<>();
+            transientData.forEach((key, value) -> data.put(key, ByteString.copyFromUtf8(value)));
+            return new GatewayClient.Call(chaincode, input, data);
         }
     }
 
@@ -45,8 +54,8 @@ public final class ChaincodeCommand {
             description = "Have a peer run a function, and print its result. Nothing is written.",
             mixinStandardHelpOptions = true)
     void query(@Mixin ConnectionOptions node, @Mixin ChannelOption channel, @Mixin Call call) {
-        ByteString result = node.ask(
-                connection -> new GatewayClient(connection, channel.name()).evaluate(call.chaincode, call.arguments()));
+        ByteString result =
+                node.ask(connection -> new GatewayClient(connection, channel.name()).evaluate(call.of(false)));
         node.print(Json.object().put("result", result.toStringUtf8()), result.toStringUtf8());
     }
 
@@ -54,44 +63,25 @@ public final class ChaincodeCommand {
             name = "invoke",
             description = "Submit a transaction that calls a function, and wait until it is committed.",
             mixinStandardHelpOptions = true)
-    void invoke(@Mixin ConnectionOptions node, @Mixin ChannelOption channel, @Mixin Call call) {
-        long block = node.ask(connection ->
-                new GatewayClient(connection, channel.name()).submit(call.chaincode, call.arguments(), List.of()));
-        node.print(Json.object().put("block", block), "committed in block " + Long.toUnsignedString(block));
-    }
-
-    @Command(
-            name = "list",
-            description = "Show the chaincodes that are defined in a channel, and the packages installed on the peer;"
-                    + " only for administrators of its organisation.",
-            mixinStandardHelpOptions = true)
-    void list(@Mixin ConnectionOptions node, @Mixin ChannelOption channel) {
+    void invoke(
+            @Mixin ConnectionOptions node,
+            @Mixin ChannelOption channel,
+            @Mixin Call call,
+            @Option(
+                            names = "--init",
+                            description = "Make the first call of a version that was deployed with --init-required.")
+                    boolean init) {
         node.tell(connection -> {
-            LifecycleClient lifecycle = new LifecycleClient(connection, channel.name());
-            ObjectNode json = Json.object();
-            ArrayNode defined = json.putArray("defined");
-            String definitions = lifecycle.definitions().values().stream()
-                    .map(definition -> line(definition, defined.addObject()))
-                    .collect(Collectors.joining());
-            ArrayNode installed = json.putArray("installed");
-            String packages = lifecycle.installed().stream()
-                    .map(id -> {
-                        installed.add(id);
-                        return "  " + id + "\n";
-                    })
-                    .collect(Collectors.joining());
+            GatewayClient gateway = new GatewayClient(connection, channel.name());
+            GatewayClient.Endorsed transaction = gateway.endorse(call.of(init), List.of());
+            long block = gateway.commit(transaction);
+            String result = transaction.result().toStringUtf8();
             node.print(
-                    json,
-                    "defined in " + channel.name() + ":\n" + definitions + "installed on " + node.address() + ":\n"
-                            + packages.stripTrailing());
+                    Json.object()
+                            .put("block", block)
+                            .put("transaction", transaction.id())
+                            .put("result", result),
+                    "committed in block " + Long.toUnsignedString(block) + (result.isEmpty() ? "" : ": " + result));
         });
-    }
-
-    private static String line(ChaincodeDefinition definition, ObjectNode json) {
-        json.put("name", definition.getName())
-                .put("version", definition.getVersion())
-                .put("sequence", definition.getSequence());
-        return "  " + definition.getName() + ", version " + definition.getVersion() + ", sequence "
-                + definition.getSequence() + "\n";
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /** Packs the address of a chaincode service, so that equal input gives an equal file and with it the same package id. */
-final class ServicePackage {
+public final class ServicePackage {
     private static final int BLOCK = 512;
     private static final int MODE = 100;
     private static final int SIZE = 124;
@@ -24,11 +24,9 @@ final class ServicePackage {
     /**
      * A package as {@code peer lifecycle chaincode install} takes it.
      *
-     * @param address host:port of the service
+     * @param connection the text of {@code connection.json}
      */
-    static ByteString of(String label, String address) {
-        String connection = Json.line(
-                Json.object().put("address", address).put("dial_timeout", "10s").put("tls_required", false));
+    public static ByteString of(String label, String connection) {
         String metadata = Json.line(Json.object().put("type", "ccaas").put("label", label));
         Map<String, ByteString> code = new LinkedHashMap<>();
         code.put("connection.json", ByteString.copyFromUtf8(connection));

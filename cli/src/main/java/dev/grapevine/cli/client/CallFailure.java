@@ -2,9 +2,13 @@ package dev.grapevine.cli.client;
 
 import dev.grapevine.crypto.msp.Msp;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
 /** Says in a sentence why a call has failed and, where the way to the node is at fault, which option to set. */
 final class CallFailure {
@@ -69,6 +73,19 @@ final class CallFailure {
                 .flatMap(reason -> reason.explain(address, option, files, causes))
                 .findFirst()
                 .orElseGet(() -> address + " cannot be reached: " + causes.get(causes.size() - 1));
+    }
+
+    /** What the nodes have said that a gateway has asked, a line each. */
+    static String details(StatusRuntimeException refusal) {
+        com.google.rpc.Status status = StatusProto.fromThrowable(refusal);
+        return status == null
+                ? ""
+                : status.getDetailsList().stream()
+                        .filter(detail -> detail.is(ErrorDetail.class))
+                        .map(detail -> PeerClient.parse(detail.getValue(), ErrorDetail.parser()))
+                        .map(detail -> System.lineSeparator() + "  " + detail.getAddress() + " of " + detail.getMspId()
+                                + ": " + detail.getMessage())
+                        .collect(Collectors.joining());
     }
 
     private static Reason last(TlsFiles files) {

@@ -3,10 +3,12 @@ package dev.grapevine.cli.client;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Header;
+import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.gateway.CommitStatusRequest;
 import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
 import org.hyperledger.fabric.protos.gateway.EndorseRequest;
@@ -14,23 +16,61 @@ import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
 import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.gateway.SignedCommitStatusRequest;
 import org.hyperledger.fabric.protos.gateway.SubmitRequest;
+import org.hyperledger.fabric.protos.peer.ChaincodeAction;
+import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.Proposal;
+import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
+import org.hyperledger.fabric.protos.peer.Transaction;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** Calls chaincodes in a channel through a peer's gateway, which finds endorsers and ordering nodes. */
 public record GatewayClient(Connection connection, String channel) {
     private static final long TIMEOUT_SECONDS = 60;
 
+    /**
+     * The call of a chaincode.
+     *
+     * @param transientData seen by the endorsers, and no part of the transaction
+     */
+    public record Call(String chaincode, ChaincodeInput input, Map<String, ByteString> transientData) {
+        /** A function with arguments that are text. */
+        public static Call of(String chaincode, List<String> words) {
+            return new Call(
+                    chaincode,
+                    ChaincodeInput.newBuilder()
+                            .addAllArgs(
+                                    words.stream().map(ByteString::copyFromUtf8).toList())
+                            .build(),
+                    Map.of());
+        }
+    }
+
+    /** A transaction that is endorsed and signed, and still to be ordered. */
+    public record Endorsed(String id, Envelope envelope) {
+        /** What the chaincode has returned. */
+        public ByteString result() {
+            Transaction transaction = PeerClient.parse(
+                    PeerClient.parse(envelope.getPayload(), Payload.parser()).getData(), Transaction.parser());
+            ByteString endorsed = PeerClient.parse(
+                            transaction.getActions(0).getPayload(), ChaincodeActionPayload.parser())
+                    .getAction()
+                    .getProposalResponsePayload();
+            return PeerClient.parse(
+                            PeerClient.parse(endorsed, ProposalResponsePayload.parser())
+                                    .getExtension(),
+                            ChaincodeAction.parser())
+                    .getResponse()
+                    .getPayload();
+        }
+    }
+
     private record Proposed(String id, SignedProposal signed) {}
 
-    private Proposed propose(String chaincode, List<ByteString> arguments) {
-        Proposal proposal = new PeerClient(connection)
-                .proposal(
-                        channel,
-                        chaincode,
-                        ChaincodeInput.newBuilder().addAllArgs(arguments).build());
+    private Proposed propose(Call call) {
+        Proposal proposal =
+                new PeerClient(connection).proposal(channel, call.chaincode(), call.input(), call.transientData());
         ByteString bytes = proposal.toByteString();
         Header header = PeerClient.parse(proposal.getHeader(), Header.parser());
         return new Proposed(
@@ -47,8 +87,8 @@ public record GatewayClient(Connection connection, String channel) {
     }
 
     /** Has a peer run a function, and gives its result. Nothing is written. */
-    public ByteString evaluate(String chaincode, List<ByteString> arguments) {
-        Proposed proposed = propose(chaincode, arguments);
+    public ByteString evaluate(Call call) {
+        Proposed proposed = propose(call);
         return connection.call(() -> gateway()
                 .evaluate(EvaluateRequest.newBuilder()
                         .setTransactionId(proposed.id())
@@ -60,14 +100,12 @@ public record GatewayClient(Connection connection, String channel) {
     }
 
     /**
-     * Has a transaction endorsed and ordered, and waits until the peer has committed it.
+     * Has a transaction endorsed, and signs it.
      *
-     * @param organisations whose peers are to endorse; none for those that the policies demand
-     * @return the number of its block
-     * @throws CommandFailure if it is refused, or committed as invalid
+     * @param organisations whose peers are to endorse; empty for the peers that the policies demand
      */
-    public long submit(String chaincode, List<ByteString> arguments, List<String> organisations) {
-        Proposed proposed = propose(chaincode, arguments);
+    public Endorsed endorse(Call call, List<String> organisations) {
+        Proposed proposed = propose(call);
         Envelope prepared = connection.call(() -> gateway()
                 .endorse(EndorseRequest.newBuilder()
                         .setTransactionId(proposed.id())
@@ -79,31 +117,46 @@ public record GatewayClient(Connection connection, String channel) {
         Envelope signed = prepared.toBuilder()
                 .setSignature(connection.identity().sign(prepared.getPayload()))
                 .build();
-        connection.call(() -> gateway()
-                .submit(SubmitRequest.newBuilder()
-                        .setTransactionId(proposed.id())
-                        .setChannelId(channel)
-                        .setPreparedTransaction(signed)
-                        .build()));
-        return committed(proposed.id());
+        return new Endorsed(proposed.id(), signed);
     }
 
-    private long committed(String id) {
+    /**
+     * Has a transaction ordered, and waits until the peer has committed it.
+     *
+     * @return the number of its block
+     * @throws CommandFailure if the transaction is refused, or committed as invalid
+     */
+    public long commit(Endorsed transaction) {
+        CommitStatusResponse status = order(transaction);
+        if (status.getResult() != TxValidationCode.VALID) {
+            throw new CommandFailure("transaction " + transaction.id() + " is in block "
+                    + Long.toUnsignedString(status.getBlockNumber()) + " and has no effect: " + status.getResult());
+        }
+        return status.getBlockNumber();
+    }
+
+    /** Has a transaction ordered, and waits for the peer's verdict on it. */
+    public CommitStatusResponse order(Endorsed transaction) {
+        connection.call(() -> gateway()
+                .submit(SubmitRequest.newBuilder()
+                        .setTransactionId(transaction.id())
+                        .setChannelId(channel)
+                        .setPreparedTransaction(transaction.envelope())
+                        .build()));
+        return status(transaction.id());
+    }
+
+    private CommitStatusResponse status(String id) {
         ByteString request = CommitStatusRequest.newBuilder()
                 .setTransactionId(id)
                 .setChannelId(channel)
                 .setIdentity(connection.identity().serialized())
                 .build()
                 .toByteString();
-        CommitStatusResponse status = connection.call(() -> gateway()
+        return connection.call(() -> gateway()
                 .commitStatus(SignedCommitStatusRequest.newBuilder()
                         .setRequest(request)
                         .setSignature(connection.identity().sign(request))
                         .build()));
-        if (status.getResult() != TxValidationCode.VALID) {
-            throw new CommandFailure("transaction " + id + " is in block "
-                    + Long.toUnsignedString(status.getBlockNumber()) + " and has no effect: " + status.getResult());
-        }
-        return status.getBlockNumber();
     }
 }

@@ -2,15 +2,27 @@ package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import dev.grapevine.cli.CommandFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.hyperledger.fabric.protos.peer.ChaincodeInput;
+import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
+import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeSource;
 import org.hyperledger.fabric.protos.peer.lifecycle.CheckCommitReadinessArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.CheckCommitReadinessResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.CommitChaincodeDefinitionArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.InstallChaincodeArgs;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionArgs;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionResult;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionsArgs;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionsResult;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionsResult.ApprovedChaincodeDefinition;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionArgs;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionsArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionsResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodesArgs;
@@ -19,6 +31,10 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodesResu
 /** Installs, approves and commits chaincodes at a peer. */
 public record LifecycleClient(Connection connection, String channel) {
     private static final String LIFECYCLE = "_lifecycle";
+
+    /** How peers refuse an approval that changes nothing. */
+    private static final Pattern UNCHANGED =
+            Pattern.compile("(?m)attempted to redefine .* for namespace \\S+( with unchanged content)?$");
 
     private ByteString ask(String inChannel, String function, MessageLite arguments) {
         return new PeerClient(connection).query(inChannel, LIFECYCLE, function, arguments.toByteString());
@@ -35,14 +51,18 @@ public record LifecycleClient(Connection connection, String channel) {
                 .toList();
     }
 
-    /** Installs a package; only for administrators of the peer's organisation. */
-    public void install(ByteString file) {
+    /** Installs a package; false if the peer has it already. Only for administrators of the peer's organisation. */
+    public boolean install(String id, ByteString file) {
+        if (installed().contains(id)) {
+            return false;
+        }
         ask(
                 "",
                 "InstallChaincode",
                 InstallChaincodeArgs.newBuilder()
                         .setChaincodeInstallPackage(file)
                         .build());
+        return true;
     }
 
     /** The definitions in force, by name. */
@@ -77,9 +97,56 @@ public record LifecycleClient(Connection connection, String channel) {
                 .getApprovalsMap());
     }
 
-    /** Approves a definition for the caller's organisation, and waits until that is committed. */
-    public void approve(ApproveChaincodeDefinitionForMyOrgArgs definition, String organisation) {
-        submit("ApproveChaincodeDefinitionForMyOrg", definition, List.of(organisation));
+    /** Which organisations have approved the definition in force. */
+    public Map<String, Boolean> approvalsInForce(String name) {
+        return new TreeMap<>(PeerClient.parse(
+                        ask(
+                                channel,
+                                "QueryChaincodeDefinition",
+                                QueryChaincodeDefinitionArgs.newBuilder()
+                                        .setName(name)
+                                        .build()),
+                        QueryChaincodeDefinitionResult.parser())
+                .getApprovalsMap());
+    }
+
+    /** The package that the caller's organisation has approved for a sequence; empty if the peer has not the private data to tell. */
+    public Optional<ChaincodeSource> approvedSource(String name, long sequence) {
+        return ifAnswered(
+                        "QueryApprovedChaincodeDefinition",
+                        QueryApprovedChaincodeDefinitionArgs.newBuilder()
+                                .setName(name)
+                                .setSequence(sequence)
+                                .build())
+                .map(answer -> PeerClient.parse(answer, QueryApprovedChaincodeDefinitionResult.parser())
+                        .getSource());
+    }
+
+    /** All that the caller's organisation has approved; none from a Go peer of v2, which lacks this function. */
+    public List<ApprovedChaincodeDefinition> approved() {
+        return ifAnswered(
+                        "QueryApprovedChaincodeDefinitions", QueryApprovedChaincodeDefinitionsArgs.getDefaultInstance())
+                .map(answer -> PeerClient.parse(answer, QueryApprovedChaincodeDefinitionsResult.parser())
+                        .getApprovedChaincodeDefinitionsList())
+                .orElse(List.of());
+    }
+
+    private Optional<ByteString> ifAnswered(String function, MessageLite arguments) {
+        Response response = new PeerClient(connection).respond(channel, LIFECYCLE, function, arguments.toByteString());
+        return response.getStatus() == PeerClient.OK ? Optional.of(response.getPayload()) : Optional.empty();
+    }
+
+    /** Approves a definition for the caller's organisation, and waits for the commit; false if exactly this approval exists. */
+    public boolean approve(ApproveChaincodeDefinitionForMyOrgArgs definition) {
+        try {
+            submit("ApproveChaincodeDefinitionForMyOrg", definition, List.of(connection.mspId()));
+            return true;
+        } catch (CommandFailure refusal) {
+            if (UNCHANGED.matcher(String.valueOf(refusal.getMessage())).find()) {
+                return false;
+            }
+            throw refusal;
+        }
     }
 
     /** Commits a definition that enough organisations have approved, and waits until it is in force. */
@@ -93,7 +160,12 @@ public record LifecycleClient(Connection connection, String channel) {
     }
 
     private void submit(String function, MessageLite arguments, List<String> organisations) {
-        long unused = new GatewayClient(connection, channel)
-                .submit(LIFECYCLE, List.of(ByteString.copyFromUtf8(function), arguments.toByteString()), organisations);
+        GatewayClient gateway = new GatewayClient(connection, channel);
+        ChaincodeInput input = ChaincodeInput.newBuilder()
+                .addArgs(ByteString.copyFromUtf8(function))
+                .addArgs(arguments.toByteString())
+                .build();
+        long unused =
+                gateway.commit(gateway.endorse(new GatewayClient.Call(LIFECYCLE, input, Map.of()), organisations));
     }
 }

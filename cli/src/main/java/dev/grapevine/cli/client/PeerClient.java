@@ -4,10 +4,16 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Input;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.ChannelId;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
+import org.hyperledger.fabric.protos.common.Config;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.hyperledger.fabric.protos.peer.ChaincodeHeaderExtension;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
@@ -26,7 +32,7 @@ import org.hyperledger.fabric.protos.peer.SignedProposal;
 /** Calls to the system chaincodes of a peer, as the {@code peer channel} command makes them. */
 public record PeerClient(Connection connection) {
     private static final long TIMEOUT_SECONDS = 60;
-    private static final int OK = 200;
+    static final int OK = 200;
     private static final long NEWEST = -1;
 
     /** Joins the channel of a configuration block. */
@@ -53,6 +59,14 @@ public record PeerClient(Connection connection) {
         return parse(query("", "cscc", "GetChannels"), ChannelQueryResponse.parser()).getChannelsList().stream()
                 .map(ChannelInfo::getChannelId)
                 .toList();
+    }
+
+    /** The configuration of a channel that is in force. */
+    public ChannelConfig config(String channel) {
+        Config config = parse(query("", "cscc", "GetChannelConfig", ByteString.copyFromUtf8(channel)), Config.parser());
+        return Input.accepted(
+                ChannelConfig.of(new ChannelId(channel), config, SignatureProvider.bouncyCastle()),
+                "the configuration of " + channel + " cannot be read");
     }
 
     /** Height and hashes of a chain. */
@@ -108,26 +122,30 @@ public record PeerClient(Connection connection) {
      *     its organisation
      */
     ByteString query(String channel, String chaincode, String function, ByteString... arguments) {
-        ChaincodeInput input = ChaincodeInput.newBuilder()
-                .addArgs(ByteString.copyFromUtf8(function))
-                .addAllArgs(List.of(arguments))
-                .build();
-        ByteString proposal = proposal(channel, chaincode, input).toByteString();
-        SignedProposal signed = SignedProposal.newBuilder()
-                .setProposalBytes(proposal)
-                .setSignature(connection.identity().sign(proposal))
-                .build();
-        Response response = connection.call(() -> EndorserGrpc.newBlockingStub(connection.channel())
-                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .processProposal(signed)
-                .getResponse());
+        Response response = respond(channel, chaincode, function, arguments);
         if (response.getStatus() != OK) {
             throw new CommandFailure("the node refused: " + response.getMessage());
         }
         return response.getPayload();
     }
 
-    Proposal proposal(String channel, String chaincode, ChaincodeInput input) {
+    Response respond(String channel, String chaincode, String function, ByteString... arguments) {
+        ChaincodeInput input = ChaincodeInput.newBuilder()
+                .addArgs(ByteString.copyFromUtf8(function))
+                .addAllArgs(List.of(arguments))
+                .build();
+        ByteString proposal = proposal(channel, chaincode, input, Map.of()).toByteString();
+        SignedProposal signed = SignedProposal.newBuilder()
+                .setProposalBytes(proposal)
+                .setSignature(connection.identity().sign(proposal))
+                .build();
+        return connection.call(() -> EndorserGrpc.newBlockingStub(connection.channel())
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .processProposal(signed)
+                .getResponse());
+    }
+
+    Proposal proposal(String channel, String chaincode, ChaincodeInput input, Map<String, ByteString> transientData) {
         ChaincodeID id = ChaincodeID.newBuilder().setName(chaincode).build();
         ByteString extension =
                 ChaincodeHeaderExtension.newBuilder().setChaincodeId(id).build().toByteString();
@@ -143,6 +161,7 @@ public record PeerClient(Connection connection) {
                         .toByteString())
                 .setPayload(ChaincodeProposalPayload.newBuilder()
                         .setInput(invocation.toByteString())
+                        .putAllTransientMap(transientData)
                         .build()
                         .toByteString())
                 .build();

@@ -1,9 +1,12 @@
 package dev.grapevine.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -20,9 +23,9 @@ import picocli.CommandLine.Spec;
         name = "demo",
         description = {
             "Run a network on this machine: an orderer and some peers, each a process of its own.",
-            "Transactions are ordered, replicated and validated, some of them in conflict; a follower is killed and"
-                    + " catches up, the leader is killed and another takes over; and in the end the peers' blocks, commit"
-                    + " hashes and the value of a key are compared. Nothing is left running."
+            "A Java contract is deployed and called. Transactions are ordered, replicated and validated, some of them in"
+                    + " conflict; a follower is killed and catches up, the leader is killed and another takes over; and in the"
+                    + " end the peers' blocks, commit hashes and the value of a key are compared. Nothing is left running."
         },
         mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
@@ -78,8 +81,9 @@ public final class DemoCommand implements Callable<Integer> {
         ObjectNode result;
         try (WorkFolder folder = WorkFolder.of(directory);
                 DemoNetwork network = DemoNetwork.create(folder.path(), peers)) {
-            result = new DemoStory(network, table, blocks, blockBytes).tell();
+            result = new DemoStory(network, new DemoClaims(network, folder.path()), table, blocks, blockBytes).tell();
             if (keep) {
+                table.say("to call the network as its administrator: . " + writeShell(network, folder.path()));
                 table.say("the network stays up, with a block a second, until you press Ctrl-C");
                 keep(network);
             }
@@ -88,6 +92,14 @@ public final class DemoCommand implements Callable<Integer> {
         out.println(json ? Json.line(result) : ok ? "ok" : "failed: the peers differ");
         out.flush();
         return ok ? 0 : 1;
+    }
+
+    private static Path writeShell(DemoNetwork network, Path folder) {
+        try {
+            return Files.writeString(folder.resolve("admin.env"), network.administratorShell());
+        } catch (IOException e) {
+            throw new CommandFailure("cannot write to " + folder, e);
+        }
     }
 
     /** Has blocks ordered until this process is told to end, which ends the others. */

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,7 +37,7 @@ import org.hyperledger.fabric.protos.common.Envelope;
 /** The processes of a demonstration and the calls to them. Closing it ends them all. */
 final class DemoNetwork implements AutoCloseable {
     static final String CHANNEL = "demo";
-    private static final String CHAINCODE = "demo";
+    static final String CHAINCODE = "demo";
     private static final int BATCH_BYTES = 90 << 20;
     /** Each envelope becomes a block of its own. */
     private static final BatchLimits BATCH = new BatchLimits(1, BATCH_BYTES, BATCH_BYTES, Duration.ofMillis(200));
@@ -46,6 +47,7 @@ final class DemoNetwork implements AutoCloseable {
     private final int ordererPort;
     private final NodeProcess orderer;
     private final List<DemoPeer> peers = new ArrayList<>();
+    private final List<NodeProcess> contracts = new CopyOnWriteArrayList<>();
     private final DefinedChaincode chaincode;
     private final Thread onExit = new Thread(this::killAll, "demo cleanup");
 
@@ -76,6 +78,10 @@ final class DemoNetwork implements AutoCloseable {
 
     /** Makes all that they need below {@code folder}; nothing runs yet. */
     static DemoNetwork create(Path folder, int count) {
+        if (Files.exists(folder.resolve(CHANNEL + ".block"))) {
+            throw new CommandFailure(
+                    folder + " holds the network of an earlier demonstration; remove it, or name another folder");
+        }
         try {
             return new DemoNetwork(folder, count);
         } catch (IOException e) {
@@ -118,7 +124,32 @@ final class DemoNetwork implements AutoCloseable {
 
     /** Every process, the orderer first. */
     List<NodeProcess> processes() {
-        return Stream.concat(Stream.of(orderer), peers.stream()).toList();
+        return Stream.of(List.of(orderer), peers, contracts)
+                .<NodeProcess>flatMap(List::stream)
+                .toList();
+    }
+
+    /** Starts a chaincode, which ends with the network. */
+    void add(NodeProcess contract) {
+        contracts.add(contract);
+        contract.start();
+    }
+
+    /** The options by which a command calls the first peer as its administrator. */
+    List<String> administrator() {
+        return List.of(
+                "--peer=" + peers.get(0).address(),
+                "--identity=" + material.user("Admin"),
+                "--msp-id=" + NetworkMaterial.mspId(1));
+    }
+
+    /** The administrator's options as variables, for a shell to read. */
+    String administratorShell() {
+        return "export CORE_PEER_ADDRESS=%s CORE_PEER_LOCALMSPID=%s GRAPEVINE_IDENTITY='%s'%n"
+                .formatted(
+                        peers.get(0).address(),
+                        NetworkMaterial.mspId(1),
+                        material.user("Admin").toString().replace("'", "'\\''"));
     }
 
     /** Has every peer join the channel, as an administrator would. */
@@ -131,12 +162,12 @@ final class DemoNetwork implements AutoCloseable {
         }
     }
 
-    /** Has the chaincode defined, in a block of its own. */
+    /** Has the chaincode defined in a block of its own, for a network that does not run it. */
     void define() {
         submit(Stream.of(chaincode.definition()));
     }
 
-    /** Has blocks ordered and waits until they are. Each has one transaction, which writes random bytes to a key of its own. */
+    /** Has blocks ordered and waits until they are. Each block has one transaction, made here in a peer's name, which writes random bytes. */
     void order(int blocks, int bytes) {
         SecureRandom random = new SecureRandom();
         byte[] data = new byte[bytes];

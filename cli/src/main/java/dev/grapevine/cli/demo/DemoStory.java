@@ -19,17 +19,23 @@ import org.hyperledger.fabric.protos.common.Block;
 final class DemoStory {
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final int RIVALS = 4;
+    private static final List<String> RIVALS = List.of("alice", "bob", "carol", "dave");
+
+    /** The approval and the commit of the definition. */
+    private static final int DEPLOYMENT_BLOCKS = 2;
+
     private static final String KEY = "winner";
 
     private final DemoNetwork network;
+    private final DemoClaims claims;
     private final DemoTable table;
     private final int blocks;
     private final int blockBytes;
     private long ordered = 1;
 
-    DemoStory(DemoNetwork network, DemoTable table, int blocks, int blockBytes) {
+    DemoStory(DemoNetwork network, DemoClaims claims, DemoTable table, int blocks, int blockBytes) {
         this.network = network;
+        this.claims = claims;
         this.table = table;
         this.blocks = blocks;
         this.blockBytes = blockBytes;
@@ -49,9 +55,11 @@ final class DemoStory {
                 () -> running().stream().allMatch(status -> status.members() == peers - 1));
         waitFor("a leader", () -> leaders() == 1);
 
-        network.define();
-        ordered++;
-        order(blocks / 2 - 1 - RIVALS);
+        table.say("grapevine " + String.join(" ", claims.deployment())
+                + "; starting the contract, on Fabric's Java shim");
+        claims.deploy();
+        ordered += DEPLOYMENT_BLOCKS;
+        order(blocks / 2 - DEPLOYMENT_BLOCKS - RIVALS.size());
         race();
         long catchUp = killFollower();
         long failover = killLeader();
@@ -67,9 +75,11 @@ final class DemoStory {
 
     /** Transactions that have read the same version of a key and write it: one can be valid. */
     private void race() {
-        table.say("ordering " + RIVALS + " transactions that all write the key '" + KEY + "', having found it missing");
-        network.race(KEY, RIVALS);
-        ordered += RIVALS;
+        waitFor("the contract to answer", claims::answers);
+        table.say(RIVALS.size() + " clients call the contract through the peers' gateways; each finds '" + KEY
+                + "' free and claims it");
+        table.say("the ledger decides: " + String.join(", ", claims.race(KEY, RIVALS)));
+        ordered += RIVALS.size();
         waitFor("every running peer to have " + ordered + " blocks", () -> atHeight(ordered));
     }
 

@@ -12,6 +12,7 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,11 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
             AdminClient admin = new AdminClient(connection);
             for (String channel : new PeerClient(connection).channels()) {
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
-                        .ifPresent(status -> findings.add(channel(channel, status)));
+                        .ifPresent(status -> {
+                            findings.add(channel(channel, status));
+                            status.getChaincodesList()
+                                    .forEach(chaincode -> findings.add(chaincode(channel, chaincode)));
+                        });
                 addresses.bootstrap().stream()
                         .filter(peer -> !peer.equals(addresses.endpoint()))
                         .forEach(peer -> findings.add(seenBy(peer, channel)));
@@ -47,6 +52,14 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
             findings.add(Finding.note("the peer does not tell of its channels: " + e.getMessage(), "", ""));
         }
         return findings;
+    }
+
+    private static Finding chaincode(String channel, ChaincodeStatus status) {
+        String name = "chaincode " + status.getName() + " in channel " + channel;
+        return status.getFault().isEmpty()
+                ? Finding.good(name + " is connected")
+                : Finding.wrong(
+                        name + ": " + status.getFault(), "", "Its package id is " + status.getPackageId() + ".");
     }
 
     private static Finding note(String channel, String what) {

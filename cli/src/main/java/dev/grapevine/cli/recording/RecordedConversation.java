@@ -5,8 +5,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Protocol;
+import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.Meters;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -59,7 +61,7 @@ final class RecordedConversation {
         }
         ChaincodeStream stream = streams.get(id.label());
         if (stream == null || !stream.isOpen()) {
-            stream = new ChaincodeStream(id, protocol, new Wire(id.label()));
+            stream = new ChaincodeStream(id, StreamSettings.of(protocol, Meters.NONE), new Wire(id.label()));
             streams.put(id.label(), stream);
             stream.receive(ChaincodeMessage.newBuilder()
                     .setType(ChaincodeMessage.Type.REGISTER)

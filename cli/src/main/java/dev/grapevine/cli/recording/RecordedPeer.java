@@ -1,6 +1,7 @@
 package dev.grapevine.cli.recording;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.conversation.Protocol;
@@ -9,6 +10,7 @@ import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
+import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
@@ -17,6 +19,7 @@ import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.ChannelAccess;
 import java.time.Clock;
@@ -37,6 +40,9 @@ import org.hyperledger.fabric.protos.peer.SignedProposal;
 final class RecordedPeer {
     private static final String ORGANISATION = "Org1MSP";
     private static final int QUERY_RESULTS = 2_700;
+
+    /** The recorded packages leave a digit of their port to each peer. */
+    private static final Map<String, String> TEMPLATE_VALUES = Map.of("slot", "1");
 
     /** System chaincodes that tell of the peer itself; their answers are taken over. */
     private static final Set<String> TAKEN_OVER = Set.of("cscc", "qscc");
@@ -62,14 +68,16 @@ final class RecordedPeer {
                 rights,
                 packages,
                 conversation::open,
-                new LifecycleChaincode(ORGANISATION, protocol, packages, () -> invokable(packages), rights),
+                new LifecycleChaincode(
+                        ORGANISATION, protocol, packages, TEMPLATE_VALUES, () -> invokable(packages), rights),
                 call -> TAKEN_OVER.contains(call.chaincode()) ? Optional.of(recorded) : Optional.empty(),
                 new Invocation.Limits(QUERY_RESULTS, new OwnCollection(ORGANISATION, 0, 0)),
                 over -> {
                     deadlines.add(over);
                     return () -> deadlines.remove(over);
                 },
-                () -> Runnable::run));
+                () -> MoreExecutors.newSequentialExecutor(Runnable::run),
+                new EndorserMetrics(Meters.NONE)));
     }
 
     private static NetworkTrust trust(ChannelConfig config) {

@@ -73,9 +73,9 @@ final class ServiceLimit implements ServerInterceptor {
                 } else {
                     place.set(Place.REFUSED);
                     super.close(
-                            Status.RESOURCE_EXHAUSTED.withDescription("too many requests for "
-                                    + getMethodDescriptor().getFullMethodName() + ", exceeding concurrency limit ("
-                                    + limit + ")"),
+                            Status.RESOURCE_EXHAUSTED.withDescription("too many requests for /"
+                                    + getMethodDescriptor().getServiceName() + ", exceeding concurrency limit (" + limit
+                                    + ")"),
                             new Metadata());
                 }
             }

@@ -70,7 +70,12 @@ public record NetworkMaterial(Path folder) {
 
     /** The folder of a user of the first organisation: {@code User1} or {@code Admin}. */
     public Path user(String name) {
-        return folder.resolve("peerOrganizations/%1$s/users/%2$s@%1$s".formatted(domain(1), name));
+        return user(1, name);
+    }
+
+    /** The folder of a user of any organisation. */
+    public Path user(int organisation, String name) {
+        return folder.resolve("peerOrganizations/%1$s/users/%2$s@%1$s".formatted(domain(organisation), name));
     }
 
     /** The folder of the ordering node. */

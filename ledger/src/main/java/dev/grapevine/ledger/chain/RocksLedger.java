@@ -243,10 +243,12 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         ChannelState state = state().filter(any -> obstacle.isEmpty())
                 .orElseThrow(() -> new IllegalStateException(
                         "there is no state of channel " + channel + ": " + obstacle.orElse("")));
+        // In this order, since a block may be committed between the two reads.
+        long stored = chain.height();
         long validated = validatedHeight();
-        if (validated < chain.height()) {
+        if (validated < stored) {
             throw new IllegalStateException("the state of channel " + channel + " is being computed: " + validated
-                    + " of " + chain.height() + " blocks are worked in");
+                    + " of " + stored + " blocks are worked in");
         }
         return state;
     }

@@ -32,6 +32,9 @@ final class RocksMoment implements LedgerMoment {
     /** Entries that a scan reads in one go. */
     private static final int CHUNK = 100;
 
+    /** A chunk ends early once its values have so many bytes. */
+    private static final int CHUNK_BYTES = 1 << 20;
+
     private final ChainStore chain;
     private final Predicate<ByteString> metadataUsers;
     private final PrivateValues privateValues;
@@ -126,11 +129,17 @@ final class RocksMoment implements LedgerMoment {
                 List<Row> found = new ArrayList<>();
                 try (RocksIterator entries = open.db().newIterator(open.of(Table.STATE), options)) {
                     entries.seek(start);
-                    while (found.size() < CHUNK && entries.isValid() && isBeforeLimit(entries.key())) {
-                        found.add(new Row(StateKeys.key(entries.key()), StateKeys.entry(entries.value())));
+                    long bytes = 0;
+                    while (found.size() < CHUNK
+                            && bytes < CHUNK_BYTES
+                            && entries.isValid()
+                            && isBeforeLimit(entries.key())) {
+                        byte[] value = entries.value();
+                        bytes += value.length;
+                        found.add(new Row(StateKeys.key(entries.key()), StateKeys.entry(value)));
                         entries.next();
                     }
-                    from = found.size() == CHUNK && entries.isValid() ? entries.key() : null;
+                    from = entries.isValid() && isBeforeLimit(entries.key()) ? entries.key() : null;
                     entries.status();
                 }
                 return found;
@@ -159,6 +168,7 @@ final class RocksMoment implements LedgerMoment {
         @Override
         public void close() {
             from = null;
+            rows = List.of();
         }
     }
 

@@ -38,6 +38,11 @@ final class Help {
             Map.entry(
                     "certificate_expiration_timestamp_seconds",
                     "When a certificate of this node ends, in seconds since 1970."),
+            Map.entry(
+                    "endorser_successful_proposals", "Proposals that a chaincode has answered, with whatever status."),
+            Map.entry("endorser_proposal_duration", "Seconds from the end of a proposal's checks to its answer."),
+            Map.entry("chaincode_connected", "1 while the stream to a chaincode package is open, else 0."),
+            Map.entry("chaincode_launch_duration", "Seconds of an attempt to connect to a chaincode."),
             Map.entry("node_broken_invariants", "Faults of this program that were caught on the node's loop."),
             Map.entry("process_cpu_seconds_total", "Processor time this process has used, in seconds."),
             Map.entry("process_open_fds", "Open file descriptors."),

@@ -11,6 +11,7 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.AdminResponse;
 import dev.grapevine.proto.admin.CatchUp;
+import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SignedAdminRequest;
@@ -24,7 +25,9 @@ import dev.grapevine.state.CatchUpProgress;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +40,7 @@ public final class AdminService extends MemberAdmin {
     private final ChannelAdministration administration;
     private final AccessControl access;
     private final VisiblePeers peers;
+    private final Function<ChannelId, List<ChaincodeStatus>> chaincodes;
 
     /**
      * Serves administrators and readers.
@@ -49,6 +53,7 @@ public final class AdminService extends MemberAdmin {
             ChannelAdministration administration,
             AccessControl access,
             VisiblePeers peers,
+            Function<ChannelId, List<ChaincodeStatus>> chaincodes,
             Uses uses,
             AdminGate.Binding binding,
             Clock clock,
@@ -61,6 +66,7 @@ public final class AdminService extends MemberAdmin {
         this.administration = administration;
         this.access = access;
         this.peers = peers;
+        this.chaincodes = chaincodes;
     }
 
     @Override
@@ -118,10 +124,15 @@ public final class AdminService extends MemberAdmin {
             return;
         }
         String name = admitted.value().getChannelStatus().getChannel();
+        boolean ours = access.checkLocal(
+                        AccessControl.LocalRole.MEMBER,
+                        new SignedData(admitted.value().getCreator(), signed.getPayload(), signed.getSignature()))
+                .isEmpty();
         channels.find(name)
                 .flatMap(channel -> administration
                         .leadership(channel.id())
                         .map(leadership -> status(channel, leadership, administration.catchUp(channel.id()))
+                                .addAllChaincodes(ours ? chaincodes.apply(channel.id()) : List.of())
                                 .setSeesCaller(
                                         sees(channel.id(), admitted.value().getCreator()))
                                 .build()))

@@ -10,9 +10,17 @@ import org.hyperledger.fabric.protos.peer.ProposalResponse;
 /** The chaincodes of applications that run on this peer, and {@code _lifecycle}, which defines them. Safe from any thread. */
 public interface ApplicationChaincodes {
 
+    /** What a caller wants of a proposal. */
+    enum Purpose {
+        /** A signed answer for a transaction; private data is distributed first. */
+        ENDORSEMENT,
+        /** Only the result: nothing is signed or distributed. */
+        EVALUATION
+    }
+
     /** The chaincodes that can be invoked here in a channel, as other peers are told of them. */
     List<Chaincode> in(ChannelId channel);
 
-    /** Has a proposal carried out, and signs the result; fails with a {@link io.grpc.StatusRuntimeException}. */
-    CompletableFuture<ProposalResponse> endorse(UnpackedProposal proposal);
+    /** Has a proposal carried out; fails with a {@link io.grpc.StatusRuntimeException}. May begin on the caller's thread. */
+    CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose);
 }

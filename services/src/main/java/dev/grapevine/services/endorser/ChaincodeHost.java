@@ -1,10 +1,12 @@
 package dev.grapevine.services.endorser;
 
 import dev.grapevine.chaincode.conversation.Invocation;
+import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,5 +34,7 @@ public record ChaincodeHost(
         Duration executeTimeout,
         Duration startTimeout,
         NodeResources resources,
+        Meters meters,
+        EndorserMetrics metrics,
         BiFunction<UnpackedProposal, TxPvtReadWriteSetWithConfigInfo, CompletableFuture<Void>> privateData,
         BiConsumer<ChannelId, List<Chaincode>> announcer) {}

@@ -1,5 +1,6 @@
 package dev.grapevine.services.endorser;
 
+import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
@@ -8,11 +9,15 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
@@ -22,11 +27,16 @@ import org.hyperledger.fabric.protos.peer.SignedProposal;
 
 /** {@code protos.Endorser}: the way to the system chaincodes, and to the chaincodes of applications. */
 public final class EndorserService extends EndorserGrpc.EndorserImplBase {
+    /** One chaincode gets four fifths of the calls under way, so that a chaincode that hangs leaves room for the others. */
+    private static final int FAIRNESS = 4;
+
     private final ServedChannels channels;
     private final AccessControl access;
     private final Map<String, SystemChaincode> system;
     private final ApplicationChaincodes applications;
     private final SigningIdentity self;
+    private final EndorserSettings settings;
+    private final FairLimit running;
 
     /** @param self signs the answers of system chaincodes */
     public EndorserService(
@@ -34,7 +44,10 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
             ChannelAdministration administration,
             AccessControl access,
             SigningIdentity self,
-            ApplicationChaincodes applications) {
+            ApplicationChaincodes applications,
+            EndorserSettings settings) {
+        this.settings = settings;
+        this.running = new FairLimit(settings.concurrency(), FAIRNESS);
         this.channels = channels;
         this.access = access;
         this.self = self;
@@ -66,30 +79,43 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         try {
             proposal = UnpackedProposal.unpack(signed);
         } catch (ProposalException malformed) {
-            client.onError(
-                    Status.UNKNOWN.withDescription(malformed.getMessage()).asRuntimeException());
+            settings.metrics().received();
+            settings.metrics().invalid();
+            client.onError(Status.UNKNOWN
+                    .withDescription(malformed.getMessage())
+                    .withCause(malformed)
+                    .asRuntimeException());
             return;
         }
-        CompletableFuture<ProposalResponse> unused = process(proposal).whenComplete((response, failure) -> {
-            if (failure == null) {
-                client.onNext(response);
-                client.onCompleted();
-            } else {
-                client.onError(Status.fromThrowable(failure).asRuntimeException());
-            }
-        });
+        CompletableFuture<ProposalResponse> unused = process(proposal, Purpose.ENDORSEMENT)
+                .whenComplete((response, failure) -> {
+                    if (failure == null) {
+                        client.onNext(response);
+                        client.onCompleted();
+                    } else {
+                        client.onError(Status.fromThrowable(failure).asRuntimeException());
+                    }
+                });
     }
 
     /** Answers a proposal; fails with a {@link StatusRuntimeException} where Fabric ends the call with an error. */
-    public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal) {
+    public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
+        settings.metrics().received();
+        Optional<String> untimely = settings.timeWindow().flatMap(window -> untimely(proposal, window));
+        if (untimely.isPresent()) {
+            settings.metrics().invalid();
+            return CompletableFuture.failedFuture(
+                    Status.UNKNOWN.withDescription(untimely.get()).asRuntimeException());
+        }
         SystemChaincode chaincode = system.get(proposal.chaincode());
         if (chaincode == null) {
-            return applications.endorse(proposal);
+            return admit(proposal, purpose);
         }
         try {
             proposal.requireGoodHeader();
             return CompletableFuture.completedFuture(invoke(chaincode, proposal));
         } catch (ProposalException malformed) {
+            settings.metrics().invalid();
             return CompletableFuture.failedFuture(Status.INVALID_ARGUMENT
                     .withDescription(malformed.getMessage())
                     .asRuntimeException());
@@ -98,15 +124,40 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         }
     }
 
+    /** Fabric's filter {@code TimeWindowCheck}. */
+    private static Optional<String> untimely(UnpackedProposal proposal, Duration window) {
+        Instant now = Instant.now();
+        long seconds = proposal.header().getTimestamp().getSeconds();
+        return seconds >= now.minus(window).getEpochSecond()
+                        && seconds <= now.plus(window).getEpochSecond()
+                ? Optional.empty()
+                : Optional.of("request unauthorized due to incorrect timestamp "
+                        + Instant.ofEpochSecond(Math.max(0, Math.min(seconds, Instant.MAX.getEpochSecond())))
+                        + ", peer time " + now + ", peer.authentication.timewindow " + window.toSeconds() + "s");
+    }
+
+    private CompletableFuture<ProposalResponse> admit(UnpackedProposal proposal, Purpose purpose) {
+        String chaincode = proposal.chaincode();
+        if (!running.take(chaincode, 1)) {
+            return CompletableFuture.completedFuture(Answer.refusal("chaincode " + chaincode
+                            + " is busy: it has too many transactions under way; try again, or see whether it hangs")
+                    .unsigned());
+        }
+        return applications.process(proposal, purpose).whenComplete((response, failure) -> running.give(chaincode, 1));
+    }
+
     /** As Fabric's peers do, signs what was asked in a channel and has succeeded: clients with an SDK check that of mere queries, too. */
     private ProposalResponse invoke(SystemChaincode chaincode, UnpackedProposal proposal) {
         if (proposal.channel().isEmpty()) {
             requireOwnOrganisation(proposal);
         }
-        Response response = proposal.channel().isEmpty()
-                        || channels.find(proposal.channel()).isPresent()
-                ? chaincode.invoke(proposal)
-                : SystemChaincode.error("channel '" + proposal.channel() + "' not found");
+        if (!proposal.channel().isEmpty() && channels.find(proposal.channel()).isEmpty()) {
+            return Answer.refusal("channel '" + proposal.channel() + "' not found")
+                    .unsigned();
+        }
+        long begun = System.nanoTime();
+        Response response = chaincode.invoke(proposal);
+        settings.metrics().answered(proposal, true, begun);
         return response.getStatus() == SystemChaincode.OK
                 ? Answer.ofSystemChaincode(proposal, response).signedBy(self)
                 : ProposalResponse.newBuilder().setResponse(response).build();

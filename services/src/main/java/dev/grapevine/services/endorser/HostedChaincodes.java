@@ -3,7 +3,9 @@ package dev.grapevine.services.endorser;
 import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.chaincode.connection.ChaincodeServices;
 import dev.grapevine.chaincode.connection.TemplateValues;
+import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Protocol;
+import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.endorse.Answer;
@@ -15,22 +17,28 @@ import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.slf4j.Logger;
@@ -38,77 +46,118 @@ import org.slf4j.LoggerFactory;
 
 /** The chaincodes that run on a peer: its packages, the streams to their services, and the endorser. Safe from any thread. */
 public final class HostedChaincodes implements ApplicationChaincodes, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(HostedChaincodes.class);
+    /** How often to call {@link #review}. */
+    public static final Duration REVIEW = Duration.ofSeconds(5);
 
-    /** Every peer of Fabric announces {@code _lifecycle} so. */
-    private static final Chaincode LIFECYCLE = Chaincode.newBuilder()
-            .setName(DefinitionKeys.LIFECYCLE)
-            .setVersion("1")
-            .build();
+    private static final Logger log = LoggerFactory.getLogger(HostedChaincodes.class);
 
     private final ChaincodeHost host;
     private final ServedChannels channels;
-    private final PackageFolder packages;
+    private final InvokableChaincodes invokable;
     private final ChaincodeServices services;
     private final Endorser endorser;
-    private final Map<ChannelId, List<Chaincode>> announced = new ConcurrentHashMap<>();
+    private final Executor reviews;
+
+    /** Touched by {@link #reviews} only. */
+    private final Map<ServedChannel, List<Chaincode>> announced = new HashMap<>();
 
     public HostedChaincodes(ChaincodeHost host, ServedChannels channels, Access access) throws IOException {
         this.host = host;
         this.channels = channels;
+        this.reviews = MoreExecutors.newSequentialExecutor(host.resources().services());
         String mspId = host.self().mspId().name();
-        packages = new PackageFolder(host.folder(), () -> channels.names().forEach(this::announce));
+        Map<String, String> templateValues = TemplateValues.of(System.getenv());
+        PackageFolder packages = new PackageFolder(host.folder(), this::review);
+        invokable = new InvokableChaincodes(channels, packages, mspId);
         services = new ChaincodeServices(
                 packages,
-                TemplateValues.of(System.getenv()),
+                templateValues,
                 new ChaincodeDialer(host.resources()),
                 host.startTimeout(),
-                Protocol.V3);
+                StreamSettings.of(Protocol.V3, host.meters()));
         endorser = new Endorser(new EndorserPorts(
                 mspId,
                 channels::find,
                 access,
                 packages,
                 services::open,
-                new LifecycleChaincode(mspId, Protocol.V3, packages, this::invokable, access),
+                new LifecycleChaincode(mspId, Protocol.V3, packages, templateValues, invokable::all, access),
                 call -> Optional.empty(),
                 host.limits(),
                 this::deadline,
-                () -> MoreExecutors.newSequentialExecutor(host.resources().services())));
+                this::lane,
+                host.metrics()));
     }
 
+    /** A timer that is stopped leaves the queue at once, and with it the transaction that it refers to. */
     private Runnable deadline(Runnable over) {
-        CompletableFuture<Void> timer = CompletableFuture.runAsync(
-                over,
-                CompletableFuture.delayedExecutor(
-                        host.executeTimeout().toMillis(),
-                        TimeUnit.MILLISECONDS,
-                        host.resources().services()));
-        return () -> timer.cancel(false);
+        CompletableFuture<Boolean> timer = new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, host.executeTimeout().toMillis(), TimeUnit.MILLISECONDS);
+        CompletableFuture<Void> unused = timer.thenAccept(expired -> {
+            if (expired) {
+                over.run();
+            }
+        });
+        return () -> timer.complete(false);
+    }
+
+    /** A proposal begins on the thread that has received it, which is a thread of the services already. */
+    private Executor lane() {
+        AtomicBoolean begun = new AtomicBoolean();
+        return MoreExecutors.newSequentialExecutor(task -> {
+            if (begun.getAndSet(true)) {
+                host.resources().services().execute(task);
+            } else {
+                task.run();
+            }
+        });
     }
 
     @Override
     public List<Chaincode> in(ChannelId channel) {
-        return Stream.concat(
-                        invokable(channel).stream()
-                                .map(chaincode -> Chaincode.newBuilder()
-                                        .setName(chaincode.name())
-                                        .setVersion(Long.toString(chaincode.sequence()))
-                                        .build()),
-                        Stream.of(LIFECYCLE))
-                .toList();
+        return invokable.announcement(channel);
     }
 
     @Override
-    public CompletableFuture<ProposalResponse> endorse(UnpackedProposal proposal) {
-        return endorser.process(proposal)
-                .thenCompose(answer -> answer.privateData()
-                        .map(data -> host.privateData()
-                                .apply(proposal, data)
-                                .handle((done, failure) -> failure == null ? answer : undistributed(failure)))
-                        .orElseGet(() -> CompletableFuture.completedFuture(answer)))
-                .thenApply(answer -> answer.signedBy(host.self()))
+    public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
+        CompletableFuture<Answer> answer = endorser.process(proposal).thenApply(given -> explain(given, proposal));
+        return (purpose == Purpose.EVALUATION
+                        ? answer.thenApply(Answer::unsigned)
+                        : answer.thenCompose(given -> distribute(given, proposal))
+                                .thenApply(given -> given.signedBy(host.self())))
                 .exceptionally(HostedChaincodes::refuse);
+    }
+
+    /** Fabric's words name neither the chaincode nor a remedy. They stay at the end, where gateways and scripts look for them. */
+    private static Answer explain(Answer answer, UnpackedProposal proposal) {
+        String said = answer.isOfChaincode() ? "" : answer.response().getMessage();
+        if (said.endsWith(ChaincodeStream.TERMINATED)) {
+            return Answer.refusal("chaincode " + proposal.chaincode()
+                    + " has gone in the middle of the transaction; see its log and the peer's, and start it again: "
+                    + said);
+        }
+        return said.endsWith(ChaincodeStream.TIMEOUT)
+                ? Answer.refusal("chaincode " + proposal.chaincode()
+                        + " has not answered within chaincode.executetimeout; see its log, and restart it if it hangs: "
+                        + said)
+                : answer;
+    }
+
+    /** Private data of a transaction that gets no endorsement is of no use to anybody. */
+    private CompletableFuture<Answer> distribute(Answer answer, UnpackedProposal proposal) {
+        if (!answer.endorsed() || answer.privateData().isEmpty()) {
+            return CompletableFuture.completedFuture(answer);
+        }
+        // The distribution ends on the node's loop, which is not to sign.
+        return CompletableFuture.completedFuture(answer.privateData().get())
+                .thenCompose(data -> host.privateData().apply(proposal, data))
+                .handleAsync(
+                        (done, failure) -> failure == null
+                                ? answer
+                                : Answer.refusal("error in simulation: failed to distribute private collection, txID "
+                                        + proposal.transactionId() + ", channel " + proposal.channel() + ": "
+                                        + EndorsementException.text(failure)),
+                        host.resources().services());
     }
 
     private static ProposalResponse refuse(Throwable failure) {
@@ -122,45 +171,63 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         throw Status.UNKNOWN.withDescription(EndorsementException.text(failure)).asRuntimeException();
     }
 
-    private static Answer undistributed(Throwable failure) {
-        return Answer.refusal(
-                "error in simulation: failed to distribute private collection: " + EndorsementException.text(failure));
-    }
-
-    /** Announces the chaincodes of a channel that has been opened, now and after every block that changes definitions or approvals. */
+    /** Follows the definitions and approvals of a channel that has been opened. */
     public void opened(ServedChannel channel) {
         Runnable unused = channel.ledger().onValidated(block -> {
             if (block.updates().spaces().keySet().stream()
                     .anyMatch(space -> space.namespace().equals(DefinitionKeys.NAMESPACE))) {
-                announce(channel.id());
+                review();
             }
         });
-        announce(channel.id());
+        review();
     }
 
-    /** What a program has announced by itself stands until the list changes. */
-    private void announce(ChannelId channel) {
-        host.resources().services().execute(() -> {
-            List<Chaincode> here = in(channel);
-            if (!here.equals(announced.put(channel, here))) {
-                host.announcer().accept(channel, here);
+    /**
+     * Connects to the chaincodes that can be invoked, and announces them where the list has changed; a list that a program has announced by
+     * itself stands until then. Returns at once.
+     */
+    public void review() {
+        reviews.execute(() -> {
+            Collection<ServedChannel> open = channels.all();
+            announced.keySet().retainAll(Set.copyOf(open));
+            for (ServedChannel channel : open) {
+                List<Chaincode> here = in(channel.id());
+                if (!here.equals(announced.put(channel, here))) {
+                    host.announcer().accept(channel.id(), here);
+                }
             }
+            services.keep(invokable.all().values().stream()
+                    .flatMap(List::stream)
+                    .map(InvokableChaincode::packageId)
+                    .collect(Collectors.toSet()));
         });
     }
 
-    private Map<String, List<InvokableChaincode>> invokable() {
-        return channels.names().stream().collect(Collectors.toMap(ChannelId::name, this::invokable));
+    /** How things stand with the chaincodes that can be invoked in a channel. */
+    public List<ChaincodeStatus> statuses(ChannelId channel) {
+        return invokable.in(channel).stream()
+                .map(chaincode -> {
+                    ChaincodeServices.Status status = services.status(chaincode.packageId());
+                    return ChaincodeStatus.newBuilder()
+                            .setName(chaincode.name())
+                            .setPackageId(chaincode.packageId().text())
+                            .setConnected(status.connected())
+                            .setFault(status.fault())
+                            .build();
+                })
+                .toList();
     }
 
-    /** The chaincodes that can be invoked in a channel; none while the channel's state is not known. */
-    private List<InvokableChaincode> invokable(ChannelId channel) {
-        Optional<ServedChannel> open = channels.find(channel);
-        if (open.isEmpty() || open.get().ledger().obstacle().isPresent()) {
-            return List.of();
-        }
-        try (LedgerMoment moment = open.get().moment()) {
-            return InvokableChaincode.all(moment, host.self().mspId().name(), packages.ids());
-        }
+    /** The chaincodes that an operator should see to. They are no part of the peer's health: restarting the peer would not help. */
+    public List<FailedCheck> faults() {
+        return channels.names().stream()
+                .flatMap(channel -> statuses(channel).stream()
+                        .filter(status -> !status.getFault().isEmpty())
+                        .map(status -> new FailedCheck(
+                                "chaincode " + status.getName(),
+                                "in channel " + channel + ": " + status.getFault(),
+                                "Its package id is " + status.getPackageId() + ".")))
+                .toList();
     }
 
     @Override

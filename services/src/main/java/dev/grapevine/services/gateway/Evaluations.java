@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import io.grpc.Context;
 import io.grpc.Status.Code;
@@ -27,9 +28,13 @@ record Evaluations(
     CompletableFuture<EvaluateResponse> evaluate(EvaluateRequest request) {
         Proposed proposed = gate.read(request.getProposedTransaction(), Code.UNAVAILABLE);
         Set<String> targets = Set.copyOf(request.getTargetOrganizationsList());
+        Executor inCall = Context.current().fixedContextExecutor(executor);
         if (own.runs(proposed.channel().id(), proposed.chaincode())
                 && (targets.isEmpty() || targets.contains(own.organisation().name()))) {
-            return own.ask(proposed.proposal()).thenApply(answer -> result(answer, new ArrayList<>()));
+            return own.ask(proposed.proposal(), Purpose.EVALUATION)
+                    .thenCompose(answer -> answer.isFinal() || own.service().isBuiltIn(proposed.chaincode())
+                            ? CompletableFuture.completedFuture(result(answer, new ArrayList<>()))
+                            : askOthers(proposed, targets, answer, inCall));
         }
         ProposalGate.refusal(proposed).ifPresent(why -> {
             throw GatewayErrors.of(
@@ -37,15 +42,30 @@ record Evaluations(
                     "evaluate call to endorser returned error: " + why,
                     List.of(own.node().detail(why)));
         });
-        Executor inCall = Context.current().fixedContextExecutor(executor);
-        return directory
-                .of(proposed.channel(), inCall)
-                .thenCompose(all -> ask(choose(all, proposed, targets), 0, proposed, new ArrayList<>()));
+        return directory.of(proposed.channel(), inCall).thenCompose(all -> {
+            List<VisiblePeer> chosen = choose(all, proposed, targets);
+            if (chosen.isEmpty()) {
+                throw nobody(proposed, targets);
+            }
+            return ask(chosen, 0, proposed, new ArrayList<>());
+        });
+    }
+
+    /** Turns to other peers when the chaincode of this peer is down, busy or hangs. */
+    private CompletableFuture<EvaluateResponse> askOthers(
+            Proposed proposed, Set<String> targets, EndorserAnswer here, Executor inCall) {
+        return directory.of(proposed.channel(), inCall).thenCompose(all -> {
+            List<VisiblePeer> others = choose(all, proposed, targets).stream()
+                    .filter(peer -> !own.is(peer))
+                    .toList();
+            return others.isEmpty() || ProposalGate.refusal(proposed).isPresent()
+                    ? CompletableFuture.completedFuture(result(here, new ArrayList<>()))
+                    : ask(others, 0, proposed, new ArrayList<>(List.of(here.detail())));
+        });
     }
 
     /** Own organisation first, then the others, in either the highest first. Transient data goes to nobody who is not named. */
     private List<VisiblePeer> choose(List<VisiblePeer> all, Proposed proposed, Set<String> targets) {
-        boolean ownOnly = targets.isEmpty() && proposed.proposal().hasTransientData();
         List<VisiblePeer> ours = new ArrayList<>();
         List<VisiblePeer> others = new ArrayList<>();
         for (VisiblePeer endorser : all) {
@@ -55,20 +75,25 @@ record Evaluations(
             }
         }
         List<VisiblePeer> chosen = new ArrayList<>(ours);
-        if (!ownOnly) {
+        if (!isForOwnOrganisation(proposed, targets)) {
             chosen.addAll(others);
         }
-        if (chosen.isEmpty()) {
-            throw GatewayErrors.of(
-                    Code.FAILED_PRECONDITION,
-                    (ownOnly
-                                    ? "no endorsers found in the gateway's organization; retry specifying target"
-                                            + " organization(s) to protect transient data: "
-                                    : "")
-                            + "no peers available to evaluate chaincode " + proposed.chaincode() + " in channel "
-                            + proposed.proposal().channel());
-        }
         return chosen;
+    }
+
+    private static boolean isForOwnOrganisation(Proposed proposed, Set<String> targets) {
+        return targets.isEmpty() && proposed.proposal().hasTransientData();
+    }
+
+    private static RuntimeException nobody(Proposed proposed, Set<String> targets) {
+        String advice = isForOwnOrganisation(proposed, targets)
+                ? "no endorsers found in the gateway's organization; retry specifying target"
+                        + " organization(s) to protect transient data: "
+                : "";
+        return GatewayErrors.of(
+                Code.FAILED_PRECONDITION,
+                advice + "no peers available to evaluate chaincode " + proposed.chaincode() + " in channel "
+                        + proposed.proposal().channel());
     }
 
     private CompletableFuture<EvaluateResponse> ask(

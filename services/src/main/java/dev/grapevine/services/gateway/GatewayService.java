@@ -32,7 +32,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         RecentFailures failures = new RecentFailures();
         RemoteCalls calls = new RemoteCalls(ports.connections(), failures, IncomingAnswers.ofProcess());
         ProposalGate gate = new ProposalGate(ports.channels());
-        LocalEndorser own = LocalEndorser.of(ports.endorser(), ports.address());
+        LocalEndorser own = LocalEndorser.of(ports.endorser(), ports.address(), timeouts.endorsement());
         ProposalCalls proposals = new ProposalCalls(calls, own, timeouts.endorsement(), ports.executor());
         EndorserDirectory directory = new EndorserDirectory(ports.peers(), own, failures);
         this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());

@@ -1,27 +1,34 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
 import dev.grapevine.services.endorser.EndorserService;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.discovery.Peer;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
 
 /**
  * The endorser of this peer, which the gateway calls without a step over the network.
  *
  * @param node as clients are told of this peer
+ * @param patience for one answer
  */
-record LocalEndorser(EndorserService service, RemoteNode node) {
+record LocalEndorser(EndorserService service, RemoteNode node, Duration patience) {
 
-    static LocalEndorser of(EndorserService service, String address) {
+    static LocalEndorser of(EndorserService service, String address, Duration patience) {
         return new LocalEndorser(
-                service, new RemoteNode(address, address, service.self().mspId(), List.of()));
+                service, new RemoteNode(address, address, service.self().mspId(), List.of()), patience);
     }
 
     MspId organisation() {
@@ -49,7 +56,18 @@ record LocalEndorser(EndorserService service, RemoteNode node) {
     }
 
     /** Never fails; the answer says what went wrong. */
-    CompletableFuture<EndorserAnswer> ask(UnpackedProposal proposal) {
-        return service.process(proposal).handle((response, failure) -> EndorserAnswer.of(node, response, failure));
+    CompletableFuture<EndorserAnswer> ask(UnpackedProposal proposal, Purpose purpose) {
+        return service.process(proposal, purpose)
+                .copy()
+                .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((response, failure) -> EndorserAnswer.of(
+                        node, failure instanceof TimeoutException ? late(proposal) : response, failure));
+    }
+
+    private static ProposalResponse late(UnpackedProposal proposal) {
+        return Answer.refusal(
+                        "chaincode " + proposal.chaincode()
+                                + " has not answered within peer.gateway.endorsementTimeout; see its log, and restart it if it hangs")
+                .unsigned();
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import io.grpc.Context;
 import java.time.Duration;
@@ -23,7 +24,7 @@ record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Ex
     /** Never fails; the answer says what went wrong. An endorser that is behind this peer gets a moment to catch up. */
     CompletableFuture<EndorserAnswer> ask(VisiblePeer endorser, Proposed proposed) {
         return own.is(endorser)
-                ? own.ask(proposed.proposal())
+                ? own.ask(proposed.proposal(), Purpose.ENDORSEMENT)
                 : ask(RemoteNode.of(endorser, proposed.channel().config()), proposed, FIRST_PAUSE_MILLIS);
     }
 

@@ -9,6 +9,7 @@ import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.admin.AdminGrpc;
 import dev.grapevine.proto.admin.AdminRequest;
+import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChallengeRequest;
 import dev.grapevine.proto.admin.ChannelStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -59,6 +61,7 @@ class AdminServiceTest {
                 ledger.peer,
                 ledger.peer,
                 ledger.peer,
+                channel -> List.of(ChaincodeStatus.newBuilder().setName("shop").build()),
                 new MemberAdmin.Uses(this::use, (wanted, client) -> client.onCompleted()),
                 new AdminGate.Binding(true, certificateHash),
                 clock.withZone(ZoneOffset.UTC),
@@ -192,6 +195,15 @@ class AdminServiceTest {
         ChannelStatusResponse ofOther = status(statusRequest("reader", RecordedLedger.NAME));
         assertThat(ofOther.hasSeesCaller()).isTrue();
         assertThat(ofOther.getSeesCaller()).isFalse();
+    }
+
+    @Test
+    void onlyTheOwnOrganisationIsToldOfChaincodes() {
+        assertThat(status(statusRequest("member", RecordedLedger.NAME)).getChaincodesList())
+                .extracting(ChaincodeStatus::getName)
+                .containsExactly("shop");
+        assertThat(status(statusRequest("foreigner", RecordedLedger.NAME)).getChaincodesList())
+                .isEmpty();
     }
 
     @Test

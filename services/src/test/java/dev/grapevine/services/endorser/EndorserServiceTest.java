@@ -11,6 +11,7 @@ import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.RecordedLedger;
+import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.TestBlocks;
 import dev.grapevine.services.TestProposal;
 import io.grpc.StatusRuntimeException;
@@ -54,7 +55,8 @@ class EndorserServiceTest {
     }
 
     private static Loopback serve(RecordedLedger ledger) throws IOException {
-        return new Loopback(new EndorserService(ledger.channels, ledger.peer, ledger.peer, PEER, ledger.peer));
+        return new Loopback(new EndorserService(
+                ledger.channels, ledger.peer, ledger.peer, PEER, ledger.peer, ScriptedPeer.ENDORSER));
     }
 
     @AfterEach

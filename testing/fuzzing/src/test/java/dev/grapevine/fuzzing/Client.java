@@ -1,5 +1,6 @@
 package dev.grapevine.fuzzing;
 
+import dev.grapevine.chaincode.proposal.ProposalException;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Objects;
@@ -22,7 +23,9 @@ final class Client<A> extends ServerCallStreamObserver<A> {
     @Override
     public void onError(Throwable refusal) {
         Status.Code code = Status.fromThrowable(refusal).getCode();
-        if (code == Status.Code.UNKNOWN || code == Status.Code.INTERNAL) {
+        // Fabric refuses malformed proposals with UNKNOWN.
+        boolean meant = refusal.getCause() instanceof ProposalException;
+        if ((code == Status.Code.UNKNOWN && !meant) || code == Status.Code.INTERNAL) {
             throw new AssertionError("a service failed", refusal);
         }
     }

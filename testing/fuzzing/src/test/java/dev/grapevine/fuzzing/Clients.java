@@ -71,7 +71,8 @@ final class Clients {
     private Clients() {}
 
     static Target proposal() {
-        EndorserService service = new EndorserService(CHANNELS, CHANNEL, CHANNEL, MadeNetwork.peer(), NOBODY);
+        EndorserService service =
+                new EndorserService(CHANNELS, CHANNEL, CHANNEL, MadeNetwork.peer(), NOBODY, ScriptedPeer.ENDORSER);
         List<ByteString> seeds = List.of(
                 proposal("cscc", "GetChannels"),
                 proposal("cscc", "JoinChain", MadeNetwork.GENESIS.toByteString()),
@@ -214,6 +215,7 @@ final class Clients {
                 CHANNEL,
                 CHANNEL,
                 NOBODY,
+                channel -> List.of(),
                 new MemberAdmin.Uses(wanted -> Map.of(), (wanted, client) -> {}),
                 new AdminGate.Binding(false, ByteString.EMPTY),
                 CLOCK,

@@ -1,0 +1,62 @@
+package dev.grapevine.chaincode.endorse;
+
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.proto.Meters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Fabric's metrics of the endorser. Safe from any thread. */
+public final class EndorserMetrics {
+    /** Clients can name any chaincode, so names beyond so many share one label. */
+    private static final int MAX_NAMES = 500;
+
+    private static final int MAX_NAME_LENGTH = 250;
+
+    private final Meters meters;
+    private final Set<List<String>> known = ConcurrentHashMap.newKeySet();
+
+    public EndorserMetrics(Meters meters) {
+        this.meters = meters;
+    }
+
+    /** A proposal has come. */
+    public void received() {
+        meters.counter("endorser_proposals_received").increment();
+    }
+
+    /** A proposal was malformed, or not signed by a member of its channel. */
+    public void invalid() {
+        meters.counter("endorser_proposal_validation_failures").increment();
+    }
+
+    /**
+     * A proposal has passed all checks and been answered.
+     *
+     * @param success whether the answer is the chaincode's, whatever its status, and not a refusal by the peer
+     * @param begun by {@link System#nanoTime}
+     */
+    public void answered(UnpackedProposal proposal, boolean success, long begun) {
+        if (success) {
+            meters.counter("endorser_successful_proposals").increment();
+        }
+        meters.histogram("endorser_proposal_duration", labels(proposal, "success", Boolean.toString(success)))
+                .observe((System.nanoTime() - begun) / 1e9);
+    }
+
+    /** Counts a failure under Fabric's name for its kind, by channel, chaincode and further labels. */
+    void failed(String name, UnpackedProposal proposal, String... more) {
+        meters.counter(name, labels(proposal, more)).increment();
+    }
+
+    private String[] labels(UnpackedProposal proposal, String... more) {
+        List<String> named = List.of("channel", proposal.channel(), "chaincode", proposal.chaincode());
+        boolean fits = known.contains(named)
+                || (known.size() < MAX_NAMES && proposal.chaincode().length() <= MAX_NAME_LENGTH && known.add(named));
+        List<String> labels =
+                new ArrayList<>(fits ? named : List.of("channel", proposal.channel(), "chaincode", "(other)"));
+        labels.addAll(List.of(more));
+        return labels.toArray(String[]::new);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.grapevine.cli.chaincode;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.channel.ChannelOption;
+import dev.grapevine.cli.client.AdminClient;
+import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.client.LifecycleClient;
+import dev.grapevine.proto.admin.ChaincodeStatus;
+import dev.grapevine.proto.admin.ChannelStatusResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionsResult.ApprovedChaincodeDefinition;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionsResult.ChaincodeDefinition;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Shows how far each chaincode has come on a peer: installed, approved, committed, connected. */
+@Command(
+        name = "list",
+        description =
+                "Show the chaincodes that are committed in a channel or approved for it, whether the peer is connected to them,"
+                        + " and its packages; only for administrators of its organisation.",
+        mixinStandardHelpOptions = true)
+final class ListCommand implements Runnable {
+    @Mixin
+    private ConnectionOptions node = new ConnectionOptions();
+
+    @Mixin
+    private ChannelOption channel = new ChannelOption();
+
+    private final List<String> lines = new ArrayList<>();
+
+    @Override
+    public void run() {
+        node.tell(connection -> {
+            LifecycleClient lifecycle = new LifecycleClient(connection, channel.name());
+            Map<String, ChaincodeDefinition> committed = lifecycle.definitions();
+            Optional<List<ChaincodeStatus>> running = new AdminClient(connection)
+                    .status(channel.name(), refusal -> {})
+                    .map(ChannelStatusResponse::getChaincodesList);
+            ObjectNode json = Json.object();
+
+            lines.add("committed in " + channel.name() + ":");
+            ArrayNode defined = json.putArray("defined");
+            for (ChaincodeDefinition definition : committed.values()) {
+                ObjectNode entry =
+                        describe(defined, definition.getName(), definition.getVersion(), definition.getSequence());
+                addApprovals(entry, lifecycle.approvalsInForce(definition.getName()));
+                running.ifPresent(statuses -> addConnection(
+                        entry,
+                        statuses.stream()
+                                .filter(status -> status.getName().equals(definition.getName()))
+                                .findFirst()));
+            }
+
+            lines.add("approved by " + connection.mspId() + " and not yet committed:");
+            ArrayNode pending = json.putArray("approved");
+            for (ApprovedChaincodeDefinition approval : lifecycle.approved()) {
+                if (approval.getSequence()
+                        > committed
+                                .getOrDefault(approval.getName(), ChaincodeDefinition.getDefaultInstance())
+                                .getSequence()) {
+                    describe(pending, approval.getName(), approval.getVersion(), approval.getSequence());
+                }
+            }
+
+            lines.add("installed on " + node.address() + ":");
+            List<String> installed = lifecycle.installed();
+            installed.forEach(json.putArray("installed")::add);
+            installed.forEach(id -> lines.add("  " + id));
+            node.print(json, String.join(System.lineSeparator(), lines));
+        });
+    }
+
+    private ObjectNode describe(ArrayNode all, String name, String version, long sequence) {
+        lines.add("  " + name + ", version " + version + ", sequence " + sequence);
+        return all.addObject().put("name", name).put("version", version).put("sequence", sequence);
+    }
+
+    private void addApprovals(ObjectNode entry, Map<String, Boolean> approvals) {
+        List<String> agreed = approvals.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .toList();
+        agreed.forEach(entry.putArray("approved_by")::add);
+        lines.add("    approved by " + String.join(", ", agreed));
+    }
+
+    private void addConnection(ObjectNode entry, Optional<ChaincodeStatus> here) {
+        ChaincodeStatus status = here.orElse(ChaincodeStatus.newBuilder()
+                .setFault("it does not run on this peer; chaincode deploy installs and approves it")
+                .build());
+        entry.put("package_id", status.getPackageId())
+                .put("connected", status.getConnected())
+                .put("fault", status.getFault());
+        lines.add("    " + (status.getConnected() ? "connected to " + status.getPackageId() : "not connected")
+                + (status.getFault().isEmpty() ? "" : ": " + status.getFault()));
+    }
+}

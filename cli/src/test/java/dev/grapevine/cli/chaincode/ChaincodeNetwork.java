@@ -1,0 +1,315 @@
+package dev.grapevine.cli.chaincode;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
+import dev.grapevine.cli.CommandRun;
+import dev.grapevine.cli.Input;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.GatewayClient;
+import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
+import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.orderer.DevelopmentOrderer;
+import dev.grapevine.orderer.OrdererServer;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.ChaincodeSettings;
+import dev.grapevine.peer.config.ServiceSettings;
+import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Sha256;
+import dev.grapevine.simulation.bench.Ports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.ChannelHeader;
+import org.hyperledger.fabric.protos.common.Header;
+import org.hyperledger.fabric.protos.common.HeaderType;
+import org.hyperledger.fabric.protos.common.SignatureHeader;
+import org.hyperledger.fabric.protos.peer.ChaincodeHeaderExtension;
+import org.hyperledger.fabric.protos.peer.ChaincodeID;
+import org.hyperledger.fabric.protos.peer.ChaincodeInvocationSpec;
+import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
+import org.hyperledger.fabric.protos.peer.ChaincodeSpec;
+import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.Proposal;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
+
+/**
+ * Two organisations and an orderer in this JVM, with TLS, and the command as their users run it. Org1 has a second peer, which is strict: it
+ * has a short timeout and a time window for proposals. Org2's endorser has few places.
+ */
+final class ChaincodeNetwork implements AutoCloseable {
+    static final ChannelId CHANNEL = new ChannelId("lab");
+    static final int ORG2_CONCURRENCY = 10;
+
+    private static final ChaincodeSettings STRICT_CHAINCODES =
+            new ChaincodeSettings(Duration.ofSeconds(3), Duration.ofMinutes(1), 100_000, 0, 1, true);
+
+    final NetworkMaterial material;
+    final Peer org1;
+    final Peer strict;
+    final Peer org2;
+
+    private final Path folder;
+    private final NodeResources resources = NodeResources.create(2, 2);
+    private final OrdererServer orderer;
+
+    ChaincodeNetwork(Path folder) throws IOException {
+        this.folder = folder;
+        material = new NetworkMaterial(folder.resolve("crypto"));
+
+        org1 = new Peer(1, 0, ServiceSettings.defaults());
+        org2 = new Peer(2, 0, settings(ORG2_CONCURRENCY, ChaincodeSettings.defaults()));
+        strict = new Peer(1, 1, settings(ServiceSettings.defaults().endorserConcurrency(), STRICT_CHAINCODES));
+        int port = Ports.free();
+        Block genesis = GenesisBlock.of(material.generate(
+                        CHANNEL,
+                        2,
+                        2,
+                        "localhost:" + port,
+                        Endpoint.parse(org1.address).value())
+                .withBatch(new BatchLimits(1, 10 << 20, 2 << 20, Duration.ofSeconds(1))));
+        DevelopmentOrderer service = DevelopmentOrderer.open(
+                folder.resolve("orderer"),
+                NetworkMaterial.identity(material.orderer(), NetworkMaterial.ORDERERS, SignatureProvider.fastest()),
+                SignatureProvider.fastest());
+        service.join(genesis);
+        TlsCredentials tls = TlsCredentials.ofPem(
+                Input.read(material.orderer().resolve("tls/server.crt")),
+                Input.read(material.orderer().resolve("tls/server.key")));
+        orderer = OrdererServer.start(
+                service,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                Optional.of(new OrdererServer.Tls(tls, List.of())),
+                resources);
+        for (Peer peer : peers()) {
+            peer.start();
+            peer.running.join(genesis).join().value();
+        }
+        eventually(() -> assertThat(peers())
+                .allSatisfy(
+                        peer -> assertThat(peer.running.peers(CHANNEL).join()).hasSize(2)));
+    }
+
+    private static ServiceSettings settings(int concurrency, ChaincodeSettings chaincodes) {
+        ServiceSettings usual = ServiceSettings.defaults();
+        return new ServiceSettings(
+                usual.authenticationTimeWindow(),
+                concurrency,
+                usual.deliverConcurrency(),
+                usual.gateway(),
+                true,
+                false,
+                usual.stateDatabase(),
+                usual.snapshots(),
+                chaincodes);
+    }
+
+    private List<Peer> peers() {
+        return List.of(org1, strict, org2);
+    }
+
+    /** Waits until all peers have the blocks that any of them has. */
+    void settle() {
+        long height = peers().stream().mapToLong(Peer::height).max().orElseThrow();
+        eventually(() -> assertThat(peers()).allMatch(peer -> peer.height() >= height));
+    }
+
+    /** Has both organisations deploy a chaincode on their first peers, and waits until these know that of each other; gives the package id. */
+    String deploy(String name, int port, String... options) {
+        String id = org1.deploy(name, port, options).path("package_id").asText();
+        long sequence = org2.deploy(name, port, options).path("sequence").asLong();
+        eventually(() -> {
+            assertThat(org1.announcedBy(org2)).contains(name + ":" + sequence);
+            assertThat(org2.announcedBy(org1)).contains(name + ":" + sequence);
+        });
+        return id;
+    }
+
+    private static SignedProposal signed(
+            SigningIdentity caller, ChannelId channel, Instant time, String chaincode, String... words) {
+        ByteString nonce = ByteString.copyFromUtf8(UUID.randomUUID().toString());
+        ChannelHeader header = ChannelHeader.newBuilder()
+                .setType(HeaderType.ENDORSER_TRANSACTION_VALUE)
+                .setChannelId(channel.name())
+                .setTimestamp(Timestamp.newBuilder().setSeconds(time.getEpochSecond()))
+                .setTxId(Hex.of(Sha256.of(nonce, caller.serialized())))
+                .setExtension(ChaincodeHeaderExtension.newBuilder()
+                        .setChaincodeId(ChaincodeID.newBuilder().setName(chaincode))
+                        .build()
+                        .toByteString())
+                .build();
+        ChaincodeInvocationSpec invocation = ChaincodeInvocationSpec.newBuilder()
+                .setChaincodeSpec(ChaincodeSpec.newBuilder()
+                        .setInput(
+                                GatewayClient.Call.of(chaincode, List.of(words)).input()))
+                .build();
+        ByteString proposal = Proposal.newBuilder()
+                .setHeader(Header.newBuilder()
+                        .setChannelHeader(header.toByteString())
+                        .setSignatureHeader(SignatureHeader.newBuilder()
+                                .setCreator(caller.serialized())
+                                .setNonce(nonce)
+                                .build()
+                                .toByteString())
+                        .build()
+                        .toByteString())
+                .setPayload(ChaincodeProposalPayload.newBuilder()
+                        .setInput(invocation.toByteString())
+                        .build()
+                        .toByteString())
+                .build()
+                .toByteString();
+        return SignedProposal.newBuilder()
+                .setProposalBytes(proposal)
+                .setSignature(caller.sign(proposal))
+                .build();
+    }
+
+    @Override
+    public void close() {
+        peers().forEach(peer -> peer.running.close());
+        orderer.close();
+        resources.close();
+    }
+
+    final class Peer {
+        final String address = "localhost:" + Ports.free();
+        final PrometheusMeters meters = new PrometheusMeters();
+        GossipPeer running;
+
+        private final int organisation;
+        private final int number;
+        private final ServiceSettings services;
+
+        Peer(int organisation, int number, ServiceSettings services) throws IOException {
+            this.organisation = organisation;
+            this.number = number;
+            this.services = services;
+        }
+
+        Path files() {
+            return material.peer(organisation, number);
+        }
+
+        Path storage() {
+            return folder.resolve("peer" + organisation + number);
+        }
+
+        void start() {
+            PeerOptions embedded = PeerOptions.embedded(
+                            files().resolve("msp"), NetworkMaterial.mspId(organisation), address, storage())
+                    .withTls(files().resolve("tls"));
+            PeerSettings settings = embedded.settings()
+                    .withDiscovery(embedded.settings()
+                            .discovery()
+                            .withExternalEndpoint(address)
+                            .withBootstrap(organisation == 1 ? org1.address : address))
+                    .withElection(ElectionConfig.defaults().leading());
+            running = GossipPeer.create(new PeerOptions(embedded.node(), settings, services), resources, meters);
+            running.start().join();
+        }
+
+        long height() {
+            return running.status(CHANNEL).join().orElseThrow().height();
+        }
+
+        /** What another peer has announced, each as {@code name:sequence}. */
+        List<String> announcedBy(Peer other) {
+            return running.peers(CHANNEL).join().stream()
+                    .filter(peer -> peer.member().endpoint().equals(other.address))
+                    .flatMap(peer -> peer.chaincodes().stream())
+                    .map(chaincode -> chaincode.getName() + ":" + chaincode.getVersion())
+                    .toList();
+        }
+
+        /** Runs {@code grapevine chaincode} at this peer as the administrator of its organisation. */
+        CommandRun run(String command, String... arguments) {
+            return runAs(material.user(organisation, "Admin"), command, arguments);
+        }
+
+        CommandRun runAs(Path caller, String command, String... arguments) {
+            List<String> words = new ArrayList<>(List.of(
+                    "chaincode",
+                    command,
+                    "-c",
+                    CHANNEL.name(),
+                    "--peer=" + address,
+                    "--identity=" + caller,
+                    "--msp-id=" + NetworkMaterial.mspId(organisation)));
+            words.addAll(List.of(arguments));
+            return CommandRun.of(words.toArray(String[]::new));
+        }
+
+        JsonNode deploy(String name, int port, String... options) {
+            CommandRun run = run(
+                    "deploy",
+                    Stream.concat(Stream.of("-n", name, "--address=localhost:" + port, "--json"), Stream.of(options))
+                            .toArray(String[]::new));
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            settle();
+            return run.json();
+        }
+
+        /** A connection of the organisation's administrator. */
+        Connection connect() {
+            return Connection.open(
+                    address,
+                    admin(),
+                    new TlsFiles(
+                            files().resolve("tls/ca.crt"),
+                            files().resolve("tls/server.crt"),
+                            files().resolve("tls/server.key")));
+        }
+
+        SigningIdentity admin() {
+            return NetworkMaterial.identity(
+                    material.user(organisation, "Admin"),
+                    NetworkMaterial.mspId(organisation),
+                    SignatureProvider.fastest());
+        }
+
+        /** Gives a proposal to the endorser itself, as Fabric's {@code peer} command and other gateways do. */
+        CompletableFuture<ProposalResponse> propose(Instant time, String chaincode, String... words) {
+            Connection connection = connect();
+            SignedProposal signed = signed(admin(), CHANNEL, time, chaincode, words);
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        try (connection) {
+                            return EndorserGrpc.newBlockingStub(connection.channel())
+                                    .processProposal(signed);
+                        }
+                    },
+                    task -> new Thread(task).start());
+        }
+
+        CompletableFuture<ProposalResponse> propose(String chaincode, String... words) {
+            return propose(Instant.now(), chaincode, words);
+        }
+    }
+}

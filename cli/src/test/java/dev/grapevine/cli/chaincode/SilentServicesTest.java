@@ -1,0 +1,123 @@
+package dev.grapevine.cli.chaincode;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.grapevine.chaincode.connection.ChaincodeServices;
+import dev.grapevine.chaincode.conversation.FairLimit;
+import dev.grapevine.chaincode.conversation.Protocol;
+import dev.grapevine.chaincode.conversation.StreamSettings;
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.ChaincodePackage;
+import dev.grapevine.chaincode.install.PackageFolder;
+import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.proto.Meters;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
+import org.hyperledger.fabric.protos.peer.ChaincodeID;
+import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Services that accept a connection and then fail to do their part. */
+class SilentServicesTest {
+    private final FairLimit memory = new FairLimit(1 << 20, 1);
+    private PackageId id;
+
+    @TempDir
+    Path folder;
+
+    private ChaincodeServices connect(int port, String dialTimeout, Duration startTimeout) throws IOException {
+        ChaincodePackage installed = ChaincodePackage.read(ServicePackage.of(
+                "silent", "{\"address\": \"127.0.0.1:" + port + "\", \"dial_timeout\": \"" + dialTimeout + "\"}"));
+        id = installed.id();
+        PackageFolder packages = new PackageFolder(folder, () -> {});
+        packages.add(installed);
+        return new ChaincodeServices(
+                packages,
+                Map.of(),
+                address -> ClientChannels.to(address.address(), null).build(),
+                startTimeout,
+                new StreamSettings(Protocol.V3, memory, Meters.NONE));
+    }
+
+    /** A service that never reads. */
+    private static Server serve(Consumer<ServerCallStreamObserver<ChaincodeMessage>> speech) throws IOException {
+        return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .flowControlWindow(1 << 16)
+                .addService(new ChaincodeGrpc.ChaincodeImplBase() {
+                    @Override
+                    public StreamObserver<ChaincodeMessage> connect(StreamObserver<ChaincodeMessage> observer) {
+                        ServerCallStreamObserver<ChaincodeMessage> peer =
+                                (ServerCallStreamObserver<ChaincodeMessage>) observer;
+                        peer.disableAutoRequest();
+                        peer.setOnCancelHandler(() -> {});
+                        speech.accept(peer);
+                        return observer;
+                    }
+                })
+                .build()
+                .start();
+    }
+
+    @Test
+    void aPortThatSpeaksNoGrpcIsGivenUpAfterTheDialTimeout() throws IOException {
+        try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ChaincodeServices services = connect(mute.getLocalPort(), "1s", Duration.ofMinutes(1))) {
+            assertThatThrownBy(services.open(id)::join).hasMessageContaining("no connection within dial_timeout");
+        }
+    }
+
+    @Test
+    void aServiceThatDoesNotRegisterIsGivenUpAfterTheStartupTimeout() throws IOException {
+        Server server = serve(peer -> {});
+        try (ChaincodeServices services = connect(server.getPort(), "1m", Duration.ofMillis(300))) {
+            assertThatThrownBy(services.open(id)::join)
+                    .hasMessageContaining("has not registered within chaincode.startuptimeout");
+            assertThat(services.status(id).fault()).contains("has not registered within");
+        } finally {
+            server.shutdownNow();
+        }
+    }
+
+    @Test
+    void aChaincodeThatAsksAndNeverReadsIsCutOff() throws IOException {
+        Server server = serve(peer -> {
+            peer.onNext(ChaincodeMessage.newBuilder()
+                    .setType(ChaincodeMessage.Type.REGISTER)
+                    .setPayload(
+                            ChaincodeID.newBuilder().setName(id.text()).build().toByteString())
+                    .build());
+            for (int count = 0; count < 200; count++) {
+                peer.onNext(ChaincodeMessage.newBuilder()
+                        .setType(ChaincodeMessage.Type.GET_STATE)
+                        .setTxid("t".repeat(10_000))
+                        .build());
+            }
+        });
+        try (ChaincodeServices services = connect(server.getPort(), "1m", Duration.ofMinutes(1))) {
+            assertThat(services.open(id)
+                            .join()
+                            .ended()
+                            .orTimeout(1, TimeUnit.MINUTES)
+                            .join())
+                    .contains("does not read what it is sent");
+            eventually(() -> assertThat(memory.total()).isZero());
+        } finally {
+            server.shutdownNow();
+        }
+    }
+}
