@@ -26,7 +26,8 @@ final class AcceptedMessage implements ReceivedMessage {
         try {
             handler.accept(this);
         } catch (RuntimeException | Error e) {
-            // Nobody else may know that it is to be released; a link that keeps a message brings no other in the end.
+            // No other code may know that the message is to be released, and a link that keeps a message delivers no
+            // further one in the end.
             release();
             throw e;
         }

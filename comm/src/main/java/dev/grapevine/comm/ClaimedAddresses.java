@@ -63,7 +63,7 @@ final class ClaimedAddresses {
         return true;
     }
 
-    /** A peer has proven at an address who it is. What it took to get there is forgiven. */
+    /** A peer has proven its identity at an address, so the failed attempts to reach that address no longer count. */
     void found(PkiId pkiId, String endpoint) {
         found.put(pkiId, endpoint);
         Integer forgiven = attempts.remove(pkiId);

@@ -55,10 +55,13 @@ public interface Comm {
     /** Sets who is told of peers that could not be reached or whose link broke while writing. */
     void onPresumedDead(Consumer<PkiId> listener);
 
-    /** Sets who is told, before that, of those at whose endpoint nothing listens: their process has ended. */
+    /**
+     * Sets the listener for peers at whose endpoint nothing listens, since their process has ended. It is called before the listener for
+     * presumed deaths.
+     */
     void onRefused(Consumer<PkiId> listener);
 
-    /** Sets who is told of those that answer and have no channel with us: they have left it, or we have. */
+    /** Sets the listener for peers that answer but share no channel with this node any more. */
     void onParted(Consumer<PkiId> listener);
 
     /** Sets who is told of the old PKI-ID when another one of the same organisation answers at its endpoint. */

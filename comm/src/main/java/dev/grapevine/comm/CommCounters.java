@@ -40,7 +40,7 @@ final class CommCounters {
         dropped(outgoing, reason);
     }
 
-    /** Counts a message that is never sent, and tells whoever waits for its fate. */
+    /** Counts a message that is never sent, and tells its sender if the sender waits for the outcome. */
     void dropped(Outgoing outgoing, String reason) {
         meters.counter("gossip_comm_dropped", "reason", reason).increment();
         outgoing.dropped().accept(reason);

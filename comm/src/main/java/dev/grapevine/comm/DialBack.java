@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Tells members whether they can be reached at the addresses that they advertise, which nobody can find out by himself. A member could name
- * addresses of others, to have them dialled or to learn who listens there. So the attempts count as those for any
- * {@linkplain ClaimedAddresses claimed address}, and only members of our own organisation learn why one has failed.
+ * Tells members whether they can be reached at the addresses that they advertise, which no member can find out alone. A member could name
+ * foreign addresses, to have them dialled or to learn what listens there. So the attempts count like those for any {@linkplain
+ * ClaimedAddresses claimed address}, and only members of our own organisation learn why an attempt has failed.
  */
 final class DialBack {
     /** The addresses that a peer advertises: one for its organisation, and one for all. */

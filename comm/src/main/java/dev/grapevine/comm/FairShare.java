@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Decides which holder gives way when a resource open to everybody is full. A host may have all of it while nobody else wants it: its share binds
- * only then. And whoever has just come, or takes little, is served even if others of his host take what they can.
+ * Decides which holder gives way when a resource that is open to all hosts is full. A host's share binds only while other hosts want the
+ * resource. A holder that is new or takes little is served even if other holders of its host are greedy.
  */
 public final class FairShare {
     private static final int GROUPS_OF_A_NETWORK = 4;

@@ -45,7 +45,7 @@ public interface FrameStream {
         return SignedGossipMessage.parse(frame);
     }
 
-    /** Lifts the limits that a stream has before its peer has proven who it is. */
+    /** Lifts the limits that a stream has until its peer has proven its identity. */
     void authenticated();
 
     /** Ends the stream in good order, after what was sent. */

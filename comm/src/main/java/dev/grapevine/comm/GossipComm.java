@@ -101,8 +101,8 @@ public final class GossipComm implements Comm {
     }
 
     /**
-     * Ends all links, after what waits in their control lanes, and whatever is under way; what is sent from now on is dropped.
-     * The transport is closed with it.
+     * Ends all dials and handshakes, and all links once their control lanes are empty; later messages are dropped. Closes the transport
+     * too.
      */
     public void stop() {
         stopped = true;
@@ -187,7 +187,7 @@ public final class GossipComm implements Comm {
         }
     }
 
-    /** Finds out who is at an address, whoever it is. */
+    /** Learns the identity of the peer at an address, without expecting a certain one. */
     private void identify(RemotePeer peer, Consumer<Verdict<ConnectionInfo>> done) {
         dialer.connect(peer, true, proven -> {
             proven.accepted().ifPresent(found -> {

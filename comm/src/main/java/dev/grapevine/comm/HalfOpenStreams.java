@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Inbound streams whose peers have not proven yet who they are. They are bounded in number; when there are too many, one that others have
- * no share of gives way, so that whoever comes has a chance to prove himself.
+ * Inbound streams whose peers have not proven their identity yet. Their number is bounded; at the bound a stream of the host with the most
+ * streams gives way, so that a newcomer has a chance to prove itself.
  */
 final class HalfOpenStreams {
     private final Handshake.Terms terms;
@@ -49,8 +49,8 @@ final class HalfOpenStreams {
     }
 
     /**
-     * Those we wait for and those that wait for us have a limit each, so that silent ones push out nobody who has introduced himself. Of these
-     * the last gives way: the first is the next to be examined.
+     * Silent streams and streams that wait for our examination have a limit each, so that silent streams push out no peer that has
+     * introduced itself. Of the waiting streams the newest gives way, since the oldest is examined next.
      */
     private void makeRoom() {
         Map<Boolean, List<HalfOpen>> byTurn = open.values().stream()

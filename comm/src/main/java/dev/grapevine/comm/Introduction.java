@@ -25,7 +25,7 @@ record Introduction(SignedGossipMessage message, ConnEstablish conn, ValidIdenti
      * @param remoteTlsHash of the certificate that the other side presented on it; empty for none
      */
     record Examiner(PkiId self, IdentityStore identities, boolean tls, ByteString remoteTlsHash, Instant now) {
-        /** Reads and judges the first frame of a stranger; on a worker, as he decides what that costs. What costs least comes first. */
+        /** Reads and judges a stranger's first frame, the cheapest checks first. Runs on a worker, since the stranger decides the cost. */
         Verdict<Introduction> examine(ByteString frame) {
             SignedGossipMessage message;
             try {

@@ -6,7 +6,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import org.jspecify.annotations.Nullable;
 
-/** A stream whose peer has proven who it is. */
+/** A stream whose peer has proven its identity. */
 final class Link implements FrameStream.Listener {
     interface Owner {
         void received(Link link, SignedGossipMessage message);

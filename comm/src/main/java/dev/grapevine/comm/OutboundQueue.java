@@ -26,7 +26,7 @@ final class OutboundQueue {
         this.counters = counters;
     }
 
-    /** Queues a message, or drops and counts it if its lane is full or nobody would accept it. */
+    /** Queues a message, or drops and counts it if its lane is full or no receiver would accept it. */
     void add(Outgoing outgoing) {
         if (outgoing.message().size() > maxMessageBytes) {
             counters.dropped(outgoing, "oversized");

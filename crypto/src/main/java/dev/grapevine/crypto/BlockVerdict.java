@@ -8,7 +8,7 @@ public sealed interface BlockVerdict {
     /** It is good under the configuration in force. */
     record Verified(VerifiedBlock block) implements BlockVerdict {}
 
-    /** It is not what its sender claims; the sender is to blame. */
+    /** The block is not what its sender claims, and the sender is to blame. */
     record Refused(Rejection why) implements BlockVerdict {}
 
     /**

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * it is said.
  */
 public final class IdentityStore {
-    /** Identities that nobody asked for in this time are removed, our own excepted. */
+    /** Identities that were not looked up in this time are removed, our own excepted. */
     public static final Duration UNUSED_AFTER = Duration.ofHours(1);
 
     /**
@@ -144,7 +144,7 @@ public final class IdentityStore {
         });
     }
 
-    /** Removes what has expired and what nobody has used for {@link #UNUSED_AFTER}; returns it. */
+    /** Removes the identities that have expired or were unused for {@link #UNUSED_AFTER}, and returns their PKI-IDs. */
     public List<PkiId> purge(Instant now) {
         return removeIf(entry -> entry.identity.notAfter().isBefore(now)
                 || (!entry.identity.pkiId().equals(self)

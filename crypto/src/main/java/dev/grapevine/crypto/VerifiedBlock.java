@@ -47,7 +47,7 @@ public final class VerifiedBlock {
         return block.getHeader().getNumber();
     }
 
-    /** The serialised common.Block as it was received: what is passed on and what is stored derives from these bytes. */
+    /** The serialised common.Block as it was received; the forwarded and the stored block derive from these bytes. */
     public ByteString bytes() {
         return bytes;
     }

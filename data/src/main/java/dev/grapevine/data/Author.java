@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes our own entries, within the limits that all keep, and signs them again before they end.
+ * Writes our own entries, within the limits of the scope, and signs them again before they end.
  *
- * <p>What must hide older values lives twice as long as these can: nobody signs a value again that has been replaced, so all copies of it,
- * wherever they were kept, have ended when the deletion does.
+ * <p>An entry that must hide older values lives twice as long as those values can. A replaced value is never signed again, so all its
+ * copies have ended when the deletion ends.
  */
 final class Author {
     private static final int RENEWED_AT_ONCE = 100;

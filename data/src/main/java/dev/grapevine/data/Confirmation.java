@@ -39,7 +39,7 @@ final class Confirmation {
         having.add(ports.self().pkiId());
     }
 
-    /** Asks those with whom there is a link, and others only if these are too few. */
+    /** Asks the peers that have a link to this node, and further peers only if those are too few. */
     void ask() {
         if (isOver()) {
             done.accept(having.size());

@@ -6,12 +6,12 @@ import dev.grapevine.proto.extension.Extension;
 import java.util.List;
 import java.util.Optional;
 
-/** The other peers, as shared data sees them. Only those count that announce that they take part. On the loop only. */
+/** The other peers, as shared data sees them: only peers that announce that they take part. On the loop only. */
 public interface DataPeers {
     /** The living members of a scope without ourselves, in the order of their PKI-IDs. */
     List<PkiId> in(Scope scope);
 
-    /** Of those, some with whom there is a link anyway, of which everybody has a few. */
+    /** A few of the scope's members, to which there are links anyway. */
     List<PkiId> neighbours(Scope scope);
 
     /** Whether a peer with whom there is a link belongs to a scope. */

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Keeps shared data over a restart. Runs on workers, never twice at the same time for one scope, or for votes. */
 public interface DataStorage {
-    /** Returns what was saved last, or what of it can be read. */
+    /** Returns the entries that were saved last, as far as they can be read. */
     List<DataEntries> load(Scope scope);
 
     /** Replaces what was saved; throws nothing, since the other members have the data too. */

@@ -49,7 +49,7 @@ public final class Entry {
         return claim.content().getVersion();
     }
 
-    /** Whether it says what another said: it has a later end, or somebody has taken it over. */
+    /** Whether this entry has the content of the other one, with a later end or from a writer that has taken the entry over. */
     public boolean repeats(Entry other) {
         return version() == other.version() && origin() == other.origin();
     }
@@ -69,7 +69,7 @@ public final class Entry {
         return written().filter(value -> now.isBefore(until()));
     }
 
-    /** The words of others that this one overrules. */
+    /** The versions of other writers that this entry overrules. */
     VersionVector overruled() {
         return VersionVector.of(claim.content().getOverruledList());
     }

@@ -147,7 +147,7 @@ public final class EntryStore {
         change(entry, before, before.with(entry));
     }
 
-    /** Forgets what has ended. */
+    /** Forgets the entries that have ended. */
     void expire(Instant now) {
         while (!byEnd.isEmpty() && !byEnd.first().end().isAfter(now)) {
             remove(byEnd.first());

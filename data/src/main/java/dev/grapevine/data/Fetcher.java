@@ -16,8 +16,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks others for the entries that they have named and we lack: one peer at a time, and another that has named an entry if the first does
- * not send it. What nobody sends is forgotten; whoever has it names it again some time.
+ * Asks peers for the entries that they have named and this node lacks: one peer at a time, and the next peer that named an entry if the
+ * first does not send it. An entry that no peer sends is forgotten; its holders name it again later.
  */
 final class Fetcher {
     private static final int NAMES_OF_A_QUESTION = 500;
@@ -32,7 +32,7 @@ final class Fetcher {
     private final Alarm alarm;
     private final Map<Long, Wish> waiting = new LinkedHashMap<>();
 
-    /** The places there, of those who have named what waits. */
+    /** The share of the waiting entries that each naming peer has. */
     private final Shares<PkiId> places = new Shares<>(MOST_WAITING);
 
     private final Map<Long, Wish> asked = new LinkedHashMap<>();

@@ -20,7 +20,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Judges entries of one scope: their form on the loop, their signatures on a worker. Every peer does so, whoever sent them. */
+/**
+ * Judges entries of one scope: their form on the loop, their signatures on a worker. Every peer does so, whichever peer sent the entries.
+ */
 final class Intake {
     private static final Duration CLOCKS_DIFFER = Version.TOLERANCE;
 
@@ -35,7 +37,7 @@ final class Intake {
         this.ports = ports;
     }
 
-    /** Why nobody in the scope may hold this, whoever has written it; empty if it is well-formed and has not ended. */
+    /** Why no writer of the scope may write this content; empty if the content is well-formed and has not ended. */
     Optional<Rejection> faultOf(DataContent content, Instant now) {
         if (!content.getScope().equals(scope.name())) {
             return fault("foreign-entry", "of '" + content.getScope() + "' among those of " + scope);
@@ -67,7 +69,7 @@ final class Intake {
         return Optional.of(new Rejection(reason, detail));
     }
 
-    /** Parses what somebody has sent and leaves out what cannot be good. */
+    /** Parses a peer's entries and leaves out the malformed ones. */
     List<UnverifiedEntry> read(List<DataEntry> entries, PkiId from) {
         Instant now = ports.scheduler().wallTime();
         List<UnverifiedEntry> claims = new ArrayList<>();
@@ -120,7 +122,7 @@ final class Intake {
                         (checked, failure) -> {
                             release.run();
                             if (checked == null) {
-                                // Whoever has them names them again.
+                                // Peers that hold the entries will name them again.
                                 log.warn("could not check entries from {}", from, failure);
                                 return;
                             }
@@ -135,7 +137,8 @@ final class Intake {
         Checked checked = new Checked(new ArrayList<>(), new ArrayList<>());
         for (UnverifiedEntry claim : claims) {
             ValidIdentity writer = writers.get(claim.writer());
-            // Without the writer's certificate nobody is to blame: whoever is asked for the entry sends it along.
+            // Without the writer's certificate no peer is to blame: the peer that is asked for the entry sends the
+            // certificate along.
             if (writer != null) {
                 Optional<Rejection> fault = faultOf(claim, writer, crypto);
                 fault.ifPresent(checked.faults::add);

@@ -63,7 +63,7 @@ record PartDigest(long prefix, int length, long salt, List<Long> hashes) {
         return parts;
     }
 
-    /** Whether its numbers can be what somebody honest has sent. */
+    /** Whether an honest peer could have sent a digest with these numbers. */
     static boolean isWellFormed(DataDigest digest) {
         int length = digest.getLength();
         return length >= 0

@@ -14,8 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds entries that one of two neighbours lacks, however that came: each sends a digest of what it has to one neighbour after the other, which
- * names what it has in the parts that differ. Turns are a second apart while something changes, and half a minute when all is quiet.
+ * Finds entries that one of two neighbours lacks. Each peer sends a digest of its entries to one neighbour after the other, and the
+ * neighbour names its entries in the parts that differ. Turns are a second apart while entries change, and half a minute when all is
+ * quiet.
  */
 final class Repair {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -62,7 +63,7 @@ final class Repair {
         }
     }
 
-    /** Something has changed: what we have, or who is there. */
+    /** The entries or the members have changed. */
     void stir() {
         suspicious = false;
         hurry(SHORTEST);

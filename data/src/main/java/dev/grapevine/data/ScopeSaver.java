@@ -87,7 +87,7 @@ final class ScopeSaver {
                 });
     }
 
-    /** Saves what is not saved yet, as soon as what is being saved is. */
+    /** Saves the unsaved changes as soon as a running save has ended. */
     void stop() {
         alarm.cancel();
         stopped = true;

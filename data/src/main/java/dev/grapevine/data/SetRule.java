@@ -22,7 +22,7 @@ public enum SetRule {
         }
     },
 
-    /** The later counts, by the clocks of those who said it. */
+    /** The later operation counts, by the writers' clocks. */
     LATEST_WINS {
         @Override
         public boolean contains(Slot slot, Instant now) {

@@ -60,19 +60,19 @@ public final class SharedEntries {
         return session;
     }
 
-    /** A key that nobody has used; on the loop. */
+    /** A key that no writer has used; on the loop. */
     public String newKey() {
         return session + "-" + keys++;
     }
 
-    /** Takes what was saved, and looks for what others have. */
+    /** Loads the saved entries, and asks the neighbours for theirs. */
     public void start() {
         periodic.every(renewal, () -> scopes.values().forEach(SharedScope::renew));
         started = true;
         scopes.values().forEach(SharedEntries::begin);
     }
 
-    /** Looks for what others have, as after somebody has come. */
+    /** Compares entries with the neighbours, as after a member has come. */
     public void look() {
         scopes.values().forEach(SharedScope::look);
     }
@@ -136,7 +136,7 @@ public final class SharedEntries {
     public boolean share(String scope, PkiId peer) {
         boolean shared = scopes.containsKey(scope) && ports.peers().isIn(new Scope(scope), peer);
         if (!shared) {
-            // Nobody is to blame: whoever joins a scope is not known there at once.
+            // No peer is to blame: a peer that joins a scope is not known there at once.
             ports.meters().counter("gossip_dropped", "reason", "foreign-scope").increment();
         }
         return shared;

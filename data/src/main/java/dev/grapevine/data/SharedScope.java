@@ -21,7 +21,7 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The data of one scope: what we hold, write, and exchange with its other members. On the loop only. */
+/** The data of one scope: the entries that this peer holds, writes, and exchanges with the other members. On the loop only. */
 final class SharedScope {
     /** Anything older was found by repair, and others find it in the same way. */
     private static final Duration FRESH = Duration.ofSeconds(10);
@@ -93,12 +93,12 @@ final class SharedScope {
         return store;
     }
 
-    /** Takes what was saved, after the same checks as what others send. */
+    /** Loads the saved entries, with the same checks as for entries from peers. */
     void load() {
         memory.load(saved -> receive(saved, ports.self().pkiId(), () -> {}));
     }
 
-    /** Looks for what the others have; also when somebody has come. */
+    /** Compares entries with the neighbours; called also when a member has come. */
     void look() {
         repair.stir();
     }
@@ -109,7 +109,7 @@ final class SharedScope {
         waiting.clear();
     }
 
-    /** Runs something once we have what the others have. */
+    /** Runs a task once this peer has caught up with the other members. */
     void whenComplete(Runnable task) {
         if (isComplete) {
             task.run();
@@ -146,7 +146,7 @@ final class SharedScope {
         return written;
     }
 
-    /** Signs again what would end soon although it is still true, and gives what was refused another chance. */
+    /** Signs again the own entries that would end soon, and gives refused entries another chance. */
     void renew() {
         unwanted.clear();
         author.renewed().forEach(this::spreadOwn);
@@ -164,7 +164,7 @@ final class SharedScope {
         repair.stir();
     }
 
-    /** Forgets all that those have said who are not to be believed any more. */
+    /** Forgets all entries of writers that are no longer trusted. */
     void forgetWriters(Predicate<Entry> condition) {
         unwanted.clear();
         store.removeIf(condition);
@@ -192,7 +192,7 @@ final class SharedScope {
                 next.addAll(taken);
                 spread.passOn(next, message.getRoute());
             } else {
-                // The certificates came along: who is not known now is nobody whom we trust.
+                // The certificates came with the entries, so a writer that is still unknown is not trusted.
                 unknown.stream()
                         .filter(claim -> store.find(claim.name()) == null)
                         .forEach(this::refuse);
@@ -277,7 +277,7 @@ final class SharedScope {
                         .send(Extension.newBuilder().setDataEntries(answer).build(), from));
     }
 
-    /** A peer shows what it has. */
+    /** Takes a peer's digest of its entries. */
     void receive(DataDigest message, PkiId from) {
         if (!PartDigest.isWellFormed(message)) {
             ports.rejections()

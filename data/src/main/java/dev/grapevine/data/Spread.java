@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Brings new entries to all peers of a scope, once to each: whoever writes gives them to the peers 1, 2, 4, 8, ... places after it on the ring
- * of PKI-IDs, each with the places up to the next of them, and those do the same. They are peers that probe each other, so there are links.
- * Each data centre has a ring of its own, into which a writer elsewhere gives its entries once.
+ * Brings new entries to all peers of a scope, once to each. The writer gives them to the peers 1, 2, 4, 8, ... places after it on the ring
+ * of PKI-IDs; each of these is responsible for the places up to the next one, and does the same. These peers probe each other, so they
+ * have links. Each data centre has a ring of its own, into which a writer elsewhere gives its entries once.
  *
- * <p>A little later everybody names what is new to those neighbours that have not shown that they have it: whoever was left out because a
- * message was lost, or a peer had died, asks for it.
+ * <p>A little later every peer names the new entries to the neighbours that have not shown that they have them. A neighbour that was left
+ * out, because a message was lost or a peer had died, then asks for the entries.
  */
 final class Spread {
     /** Entries that are written within this time travel together. */

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The versions that a peer had seen under a key when it said something there: of each writer, by the first eight bytes of its PKI-ID, the
- * latest version. So everybody can tell who answered whom and who spoke at the same time (a version vector).
+ * The versions that a peer had seen under a key when it wrote there: the latest version of each writer, by the first eight bytes of the
+ * writer's PKI-ID. They tell an entry that follows another one from a concurrent entry.
  */
 public record VersionVector(Map<Long, Long> versions) {
     static final VersionVector NOTHING = new VersionVector(Map.of());
@@ -27,7 +27,7 @@ public record VersionVector(Map<Long, Long> versions) {
         return new VersionVector(versions);
     }
 
-    /** All that was said under a key, and all that those have seen who said it. */
+    /** The versions of all entries under a key, and the versions that their writers had seen. */
     static VersionVector by(Slot slot) {
         Map<Long, Long> versions = new TreeMap<>();
         for (Entry entry : slot.entries()) {

@@ -41,7 +41,7 @@ final class AliveVerifier {
         this.suspected = suspected;
     }
 
-    /** One message and what its signature is checked with. */
+    /** One alive message and the verifier of its signature. */
     private record Check(Alive alive, PayloadVerifier verifier) {
         boolean passes() {
             return alive.message().verify(verifier);

@@ -214,8 +214,8 @@ public final class Discovery implements Membership {
     }
 
     /**
-     * Forgets a peer: its identity was removed, or another one has taken its endpoint. Whoever removes an identity also
-     * closes its link.
+     * Forgets a peer whose identity was removed, or whose endpoint another peer has taken. The code that removes an identity also closes
+     * the link.
      */
     public void purge(PkiId pkiId) {
         failures.forget(pkiId);

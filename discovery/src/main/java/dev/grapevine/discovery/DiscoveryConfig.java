@@ -75,7 +75,7 @@ public record DiscoveryConfig(
         }
     }
 
-    /** Fabric's defaults for a peer of one organisation that nobody outside knows. */
+    /** Fabric's defaults for a peer that other organisations do not know. */
     public static DiscoveryConfig defaults(String endpoint) {
         return new DiscoveryConfig(
                 endpoint,

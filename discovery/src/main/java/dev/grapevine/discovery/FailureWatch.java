@@ -88,7 +88,7 @@ final class FailureWatch {
         }
     }
 
-    /** It is well, as those know who share a channel with it; they are told nothing. */
+    /** A peer shares no channel with this node any more. The peer is well, so no rumour is spread. */
     void parted(PkiId pkiId) {
         if (table.isAlive(pkiId)) {
             log.info("peer {} shares no channel with us", pkiId);

@@ -31,7 +31,7 @@ public interface IncarnationStore {
         return last == -1 ? last : last + 1;
     }
 
-    /** One that lasts as long as this object. */
+    /** A store that lasts as long as this object. */
     static IncarnationStore inMemory() {
         return new IncarnationStore() {
             private long kept;

@@ -12,7 +12,7 @@ final class KnownPeer {
         ALIVE,
         /** Silent; we try to reach it from time to time. */
         DEAD,
-        /** Gone from every view; what remains is the memory that refuses its old messages. */
+        /** Gone from every view; only the timestamp remains, which refuses the peer's old messages. */
         FORGOTTEN
     }
 

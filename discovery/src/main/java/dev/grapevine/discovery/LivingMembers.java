@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Those who are alive, in the order of their PKI-IDs. Each change makes another list, so that whoever holds one sees by
- * comparing references whether anything has changed since.
+ * The living members, in the order of their PKI-IDs. Each change makes a new list, so that a caller sees by comparing references whether
+ * anything has changed.
  *
- * <p>They are divided by how we deal with them: those who share our extensions, and plain Fabric peers.
+ * <p>The members are divided by protocol: peers that share our extensions, and plain Fabric peers.
  */
 final class LivingMembers {
     private final Predicate<NetworkMember> shares;

@@ -8,7 +8,7 @@ import java.util.Optional;
 public interface Membership {
     NetworkMember self();
 
-    /** Everybody else who is alive, in the order of their PKI-IDs; another list whenever somebody comes, goes or changes. */
+    /** The other living members, in the order of their PKI-IDs; a new list whenever a member comes, goes or changes. */
     List<NetworkMember> alive();
 
     /** Returns the knowledge about a peer, be it ourselves, alive or dead. */
@@ -17,21 +17,21 @@ public interface Membership {
     /** Whether a peer is alive at the moment; true for ourselves. */
     boolean isAlive(PkiId pkiId);
 
-    /** Of the living, those with whom we deal by Grapevine's extensions; nobody waits there for what Fabric's protocol repeats. */
+    /** The living members that speak Grapevine's extensions, and so wait for none of the repetitions of Fabric's protocol. */
     List<NetworkMember> extended();
 
     /** Of the living, those with whom we deal by Fabric's protocol alone. */
     List<NetworkMember> plain();
 
     /**
-     * Whether somebody was said to be alive lately whose identity we do not hold: until that is here nothing is known of him, and he may
-     * have no reason to show it again.
+     * Whether an alive message has come lately from a peer whose identity we do not hold. Nothing is known of that peer until its identity
+     * is here, and it may have no reason to show the identity again.
      */
     default boolean hasStrangers() {
         return false;
     }
 
-    /** The few peers that we probe or that probe us; news that nobody needs at once goes to them alone. */
+    /** The few peers that we probe or that probe us; news that is not urgent goes to these peers alone. */
     default List<PkiId> neighbours() {
         return List.of();
     }

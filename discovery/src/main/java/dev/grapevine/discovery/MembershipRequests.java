@@ -8,9 +8,10 @@ import org.hyperledger.fabric.protos.gossip.MembershipRequest;
 /** Makes and sends membership requests. */
 record MembershipRequests(NodePorts ports, OwnAlive own) {
     /**
-     * Asks peers whom they know, and shows them our last heartbeat. Fabric makes a new alive message for this, which is then
-     * known to those three only: when we fall silent it travels from response to response for half a minute, and everybody
-     * whom it reaches takes it for a sign of life. It would cost two signatures besides, and another check at every peer.
+     * Asks peers for the members that they know, and shows them our last heartbeat. Fabric makes a new alive message for the request,
+     * which only the three asked peers then know: when we fall silent that message travels from response to response for half a minute,
+     * and every peer that it reaches takes it for a sign of life. A new message would also cost two signatures, and another check at every
+     * peer.
      */
     void ask(List<NetworkMember> peers) {
         if (!peers.isEmpty()) {

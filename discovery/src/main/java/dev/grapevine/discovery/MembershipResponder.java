@@ -38,14 +38,14 @@ record MembershipResponder(
     static final int MAX_ITEMS = 10_000;
 
     /**
-     * Of those in a response to a peer that shares our extensions. It asks one of them for the others, as whoever lets everybody in would
-     * else have everybody to tell everybody.
+     * Most members in a response to a peer that shares our extensions. That peer asks one of these members for the rest; otherwise a
+     * bootstrap peer would have to tell every newcomer of every member.
      */
     static final int MAX_INTRODUCED = 128;
 
     /**
-     * The same for a plain peer that we know already, where not most are plain. It asks three of us every four seconds and hears of everybody
-     * by heartbeats besides, so what it has missed is soon among these.
+     * Most members in a response to a plain peer that we know already, unless most peers are plain. Such a peer asks three members every
+     * four seconds and hears all heartbeats besides, so it soon learns of a member that it has missed.
      */
     private static final int MAX_REPEATED = 32;
 
@@ -93,7 +93,7 @@ record MembershipResponder(
                 }));
     }
 
-    /** A newcomer makes itself known to one peer; so that all know it at once, that one tells the others. */
+    /** A newcomer introduces itself to one peer only, so that peer tells the other members at once. */
     private void admit(Alive requester) {
         boolean wasAlive = table.isAlive(requester.pkiId());
         if (intake.admit(requester) && !wasAlive) {
@@ -116,7 +116,7 @@ record MembershipResponder(
         }
     }
 
-    /** Among peers that probe, one who knows us asks again only because it has given us up: that needs something newer. */
+    /** Among peers that probe, a peer that knows us asks again only because it has given us up, and so needs a newer alive message. */
     private SignedGossipMessage toExtended(boolean isStranger) {
         return isStranger ? own.latest() : own.recent();
     }

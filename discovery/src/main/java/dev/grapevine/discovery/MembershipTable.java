@@ -65,7 +65,7 @@ final class MembershipTable {
         return living.extended();
     }
 
-    /** The living who wait for heartbeats and whatever else Fabric's protocol owes them. */
+    /** The living members that wait for heartbeats and the other messages of Fabric's protocol. */
     List<NetworkMember> plain() {
         return living.plain();
     }
@@ -74,7 +74,7 @@ final class MembershipTable {
         return probes ? message.time() : message.sent();
     }
 
-    /** Changes with every message that is taken, and with everybody who comes or goes. */
+    /** Changes with every alive message that is taken, and with every member that comes or goes. */
     long version() {
         return version;
     }
@@ -122,7 +122,7 @@ final class MembershipTable {
         return find(message.pkiId()).isEmpty() && isNews(message);
     }
 
-    /** Takes a genuine message that is news: the peer is alive, whatever it was. */
+    /** Takes a verified message that is news: the peer is alive, whatever its state was. */
     void learnAlive(Alive message) {
         boolean wasAlive = isAlive(message.pkiId());
         Optional<NetworkMember> before = find(message.pkiId()).map(KnownPeer::member);
@@ -224,7 +224,7 @@ final class MembershipTable {
         ports.scheduler().attempt(onChange);
     }
 
-    /** Sets who is told that somebody came, went or moved. */
+    /** Sets the listener for members that come, go or move. */
     void onChange(Runnable listener) {
         onChange = listener;
     }

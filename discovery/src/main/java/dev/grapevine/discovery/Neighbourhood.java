@@ -32,8 +32,8 @@ public record Neighbourhood(NodePorts ports) {
     }
 
     /**
-     * One to ask what we lack: a neighbour, or, every other time if none is of our organisation, somebody who is; for nobody else may
-     * tell us of our peers without an external endpoint. None if nobody is let through.
+     * A peer to ask for missing data: a neighbour or, every other time if no neighbour is of our organisation, a peer that is; only such a
+     * peer may tell us of our peers without an external endpoint. Empty if no peer is eligible.
      */
     public Optional<NetworkMember> partner(Predicate<NetworkMember> eligible) {
         RandomGenerator random = ports.scheduler().random();
@@ -61,14 +61,14 @@ public record Neighbourhood(NodePorts ports) {
                 > MAJORITY * ports.membership().extended().size();
     }
 
-    /** The plain peers to whom we send what we say of ourselves, where they are not the great majority. */
+    /** The plain peers that get our own alive messages directly, unless plain peers are the great majority. */
     public List<NetworkMember> toldDirectly(Predicate<NetworkMember> eligible) {
         return some(ports.membership().plain(), eligible, TOLD_DIRECTLY);
     }
 
     /**
-     * The plain peers to ask now for all they know: some, as Fabric does; but where others share our extensions, one of us asks one of
-     * them each time, and tells the others what differs.
+     * The plain peers to ask now for their members: several, as Fabric does. But where other peers share our extensions, one such peer
+     * asks one plain peer each time, and tells the rest of the differences.
      */
     public List<NetworkMember> plainPartners(Predicate<NetworkMember> eligible, int most) {
         int sharing = ports.membership().extended().size();

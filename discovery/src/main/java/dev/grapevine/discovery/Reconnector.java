@@ -43,9 +43,10 @@ final class Reconnector {
     }
 
     /**
-     * Others hold the same of these as we do, and for them it is a sign of life: whoever of them is dead to us has perhaps refuted others'
-     * suspicion before ours. Without heartbeats it would stay dead here until it has reason to speak anew, so one of them is given one.
-     * If one of the dead says so itself, to ask it again would get the same answer: it is told that it is dead here.
+     * Another peer holds the same alive messages as we do, and takes them for signs of life: a peer that is dead to us has perhaps refuted
+     * the other's suspicion before ours began. Without heartbeats that peer would stay dead here until it has reason to speak anew, so one
+     * such peer is given a reason. If a dead peer sends the list itself, asking again would get the same answer, so the peer is told that
+     * it is dead here.
      */
     void contradicted(PkiId sayer, List<Alive> saidToBeAlive) {
         List<NetworkMember> dead = saidToBeAlive.stream()

@@ -56,8 +56,8 @@ record ResponseReader(
     }
 
     /**
-     * A peer of another organisation that answers for the first time is made known to our own: nobody else may tell them of it, and they
-     * ask it for the others.
+     * A peer of another organisation that answers for the first time is announced to our own organisation, whose peers can learn of it in
+     * no other way, and ask it for the rest of its organisation.
      */
     private void admit(Alive alive, PkiId sender) {
         boolean isFirstAnswer = alive.pkiId().equals(sender) && !table.isAlive(sender);

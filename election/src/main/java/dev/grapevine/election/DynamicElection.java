@@ -236,7 +236,7 @@ final class DynamicElection implements Election {
         PROPOSING,
         /** Leads, and declares so twice in every leader-alive threshold. */
         LEADING,
-        /** Trusts that somebody leads, until nobody has declared so for the leader-alive threshold. */
+        /** Trusts that another peer leads, until no declaration has come for the leader-alive threshold. */
         FOLLOWING,
         /** Has given leadership away and stays out of elections until another leads or the yield period has passed. */
         YIELDING,

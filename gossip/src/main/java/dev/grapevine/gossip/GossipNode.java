@@ -116,7 +116,7 @@ public final class GossipNode {
         return verifications;
     }
 
-    /** Sends what is pushed. */
+    /** The sender of pushed messages. */
     public Dissemination dissemination() {
         return dissemination;
     }

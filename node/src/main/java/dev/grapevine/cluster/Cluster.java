@@ -123,7 +123,7 @@ public final class Cluster implements AutoCloseable {
                 (parts, told) -> parts.member().discovery().removeListener(new Roster.Changes(parts.roster(), told)));
     }
 
-    /** Changes what others see of this member; all of it together has at most 32 KiB. */
+    /** Replaces the properties that other members see; together they have at most 32 KiB. */
     public CompletableFuture<Void> setProperties(Map<String, String> properties) {
         Map<String, String> changed = Map.copyOf(properties);
         return runtime.begin((parts, done) -> {

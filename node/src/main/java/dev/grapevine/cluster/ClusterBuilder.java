@@ -108,7 +108,7 @@ public final class ClusterBuilder {
         return this;
     }
 
-    /** Where it keeps what it must know after a restart; by default in the folder of its identity. */
+    /** The folder for the member's state across restarts; by default in the folder of its identity. */
     public ClusterBuilder storage(Path folder) {
         storage = folder;
         return this;
@@ -120,7 +120,7 @@ public final class ClusterBuilder {
         return this;
     }
 
-    /** Shares threads with other members in this process. Whoever made them closes them. */
+    /** Shares threads with other members in this process. The caller keeps the resources and closes them. */
     public ClusterBuilder resources(NodeResources shared) {
         resources = shared;
         return this;

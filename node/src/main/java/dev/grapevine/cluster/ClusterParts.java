@@ -11,7 +11,7 @@ import dev.grapevine.node.server.GossipServer;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 
-/** A cluster's member, and what belongs to it. */
+/** A cluster's member with its roster, seeds and services. */
 record ClusterParts(Member member, Roster roster, Seeds seeds, List<ServerServiceDefinition> services)
         implements NodeParts {
     /** On the loop. */

@@ -1,6 +1,6 @@
 package dev.grapevine.cluster;
 
-/** Somebody has come, gone, or changed its address or its properties. */
+/** A member has come, gone, or changed its address or its properties. */
 public record MemberChange(Kind kind, ClusterMember member) {
     /** Known changes. */
     public enum Kind {

@@ -77,7 +77,7 @@ final class Seeds {
         return found;
     }
 
-    /** A member that knows others tries one address each time, since most belong to members that it knows. */
+    /** A member that knows other members tries one address each time, since most addresses belong to members that it knows. */
     private void connect(List<String> found) {
         if (stopped) {
             return;

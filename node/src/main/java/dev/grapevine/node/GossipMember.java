@@ -119,7 +119,7 @@ public class GossipMember implements AutoCloseable {
         return runtime.ask(parts -> parts.member().discovery().alive());
     }
 
-    /** This node as others see it. */
+    /** This node as other members see it. */
     public final CompletableFuture<NetworkMember> self() {
         return runtime.ask(parts -> parts.member().discovery().self());
     }
@@ -129,7 +129,7 @@ public class GossipMember implements AutoCloseable {
         return subscriptions.membership(executor, listener);
     }
 
-    /** Sets what others see as this node's metadata. */
+    /** Sets the metadata that other members see of this node. */
     public final CompletableFuture<Void> updateMetadata(ByteString metadata) {
         return change(member -> member.discovery().updateMetadata(metadata));
     }

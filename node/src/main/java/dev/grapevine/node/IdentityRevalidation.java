@@ -45,7 +45,7 @@ final class IdentityRevalidation {
         scan.cancel();
     }
 
-    /** Has somebody else judge identities that are not held here, each time after these. */
+    /** Adds a task that judges identities held elsewhere, after each revalidation of the ones held here. */
     void onRevalidation(Runnable told) {
         afterwards = told;
     }

@@ -96,7 +96,7 @@ public final class LoopCalls {
         }
     }
 
-    /** As the other, for what has no result. */
+    /** The same for a task without a result. */
     public void await(Runnable task) {
         await(() -> {
             task.run();

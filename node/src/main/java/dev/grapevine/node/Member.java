@@ -163,12 +163,12 @@ public class Member {
         taps.remove(observer);
     }
 
-    /** Shows every refusal to somebody: who is blamed, as the module that refuses names it, and why. */
+    /** Shows every refusal to an observer: the culprit, as the refusing module names it, and the reason. */
     public final void onRefusal(BiConsumer<Object, Rejection> observer) {
         rejections.observe(observer);
     }
 
-    /** Counts and logs what was refused before it came to this node's loop. */
+    /** Counts and logs a refusal that happened before the message came to this node's loop. */
     public final void refused(Object from, Rejection why) {
         rejections.report(from, why);
     }

@@ -16,13 +16,13 @@ public interface NodeParts {
         return List.of();
     }
 
-    /** Opens what the services answer from. Takes its time; the member does not run yet, and whoever calls waits. */
+    /** Opens the stores that the services answer from. May take long; the member does not run yet, and clients wait. */
     default void open() throws IOException {}
 
     /** Begins whatever needs a member that runs and can be reached. */
     default void begin() {}
 
-    /** Looks for what an operator should see to: first off the loop, then, with what is returned, on it. */
+    /** Runs the health checks: first off the loop, then, through the returned supplier, on the loop. */
     default Supplier<List<FailedCheck>> health() {
         return List::of;
     }

@@ -75,7 +75,7 @@ public final class NodeResources implements AutoCloseable {
         return network;
     }
 
-    /** What these peers may hold for others, from the limit of the heap. */
+    /** The memory that these peers may spend on behalf of other peers, derived from the limit of the heap. */
     ProcessMemory memory() {
         return heap;
     }

@@ -57,7 +57,7 @@ final class ServerProbe {
         }
     }
 
-    /** Whether it answers. Who asks while a call is under way gets the answer to that one. */
+    /** Whether the server answers. A caller that asks while a probe is under way gets that probe's answer. */
     synchronized CompletableFuture<Boolean> answers() {
         if (last.isDone()) {
             last = call();

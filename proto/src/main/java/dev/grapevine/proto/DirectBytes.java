@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 public final class DirectBytes {
     private DirectBytes() {}
 
-    /** Writes to a stream that reads what it is given and nothing else. */
+    /** Writes without a copy, to a stream that does not keep or change the bytes. */
     public static void write(ByteString bytes, OutputStream target) throws IOException {
         UnsafeByteOperations.unsafeWriteTo(bytes, new Target(target));
     }

@@ -1,9 +1,9 @@
 package dev.grapevine.proto;
 
 /**
- * The memory that a node may spend on what it holds for others, in bytes. Each kind has as much as the next: messages that are being read,
- * those that wait to be sent, blocks that wait for their turn, and blocks that are held in case somebody asks. So none has to wait for another. It may
- * change: a process divides what it has among its nodes.
+ * The memory that a node may spend on behalf of other peers, in bytes. Four kinds have an equal amount each, so that no kind waits for
+ * another: messages being read, messages waiting to be sent, blocks waiting for their turn, and blocks held for peers that may ask. The
+ * amount may change, since a process divides its memory among its nodes.
  */
 @FunctionalInterface
 public interface MemoryBudget {

@@ -12,7 +12,7 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
  * the fields of the outermost message and makes nothing of them.
  */
 final class MessageSize {
-    /** Of what speaks of one peer, and of what asks for something. */
+    /** The limit of a message about one peer, and of a request. */
     static final int STATEMENT = 256 << 10;
     /** Of lists of numbers or hashes. */
     static final int DIGESTS = 1 << 20;
@@ -42,7 +42,7 @@ final class MessageSize {
         }
     }
 
-    /** That of its content; of several contents, which nobody honest sends, the smallest. */
+    /** The limit of the message's content; of several contents, which no honest peer sends, the smallest limit. */
     private static int limit(ByteString message) throws InvalidProtocolBufferException {
         int limit = Integer.MAX_VALUE;
         boolean hasContent = false;

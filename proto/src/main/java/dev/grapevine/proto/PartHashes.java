@@ -7,10 +7,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The knowledge that somebody has of many peers, in {@value #PARTS} hashes: two that compare them see in which parts of all peers, cut by
- * PKI-ID, they know different things. Immutable.
+ * A node's knowledge of many peers, in {@value #PARTS} hashes. The peers are cut into parts by PKI-ID; two nodes that compare their hashes
+ * see in which parts their knowledge differs. Immutable.
  *
- * <p>Need not withstand an attacker: who makes hashes collide keeps news from himself or from those who ask only him.
+ * <p>The hashes need not withstand an attacker: a node that makes them collide keeps news only from itself, or from nodes that ask no
+ * other.
  */
 public final class PartHashes {
     public static final int PARTS = 64;
@@ -21,7 +22,7 @@ public final class PartHashes {
         this.hashes = hashes;
     }
 
-    /** Gathers them; what is added twice is as if it had not been added. */
+    /** Gathers the hashes; adding a peer twice is the same as not adding it. */
     public static final class Builder {
         private final long[] hashes = new long[PARTS];
 

@@ -15,7 +15,7 @@ public record Rejection(String reason, String detail) {
     /** The reason to refuse ourselves: a node tries whether it can be reached, or is among its own bootstrap peers. */
     public static final String OWN_IDENTITY = "own-identity";
 
-    /** Whether those who are refused for this reason are well. */
+    /** Whether a peer that is refused for this reason has done nothing wrong. */
     public boolean isHarmless() {
         return reason.equals(UNKNOWN_ORGANISATION) || reason.equals(OWN_IDENTITY);
     }

@@ -89,12 +89,12 @@ public final class SignedGossipMessage {
         return build(payload, payload.size() < LARGE_PAYLOAD ? message : sharing(payload, message), ByteString.EMPTY);
     }
 
-    /** The message as it is in its payload, of which it shares the bytes, so that they are not held twice. */
+    /** The message, sharing the bytes of its payload so that they are not held twice. */
     private static GossipMessage sharing(ByteString payload, GossipMessage message) {
         try {
             return BoundedParser.parse(payload, GossipMessage.getDefaultInstance());
         } catch (InvalidProtocolBufferException e) {
-            // It has more parts than a reader takes. Whoever sends it hears so from the reader.
+            // The message has more parts than a reader takes; the reader will tell the sender.
             return message;
         }
     }

@@ -24,18 +24,18 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds what those may take of a server who have not proven who they are, whichever service they call. A call is charged
- * for what it brings until it is served; that is when its request is complete or, if it is gossip's, when the peer has proven who it is.
- * {@link AdmissionLimits} says how much there is, {@link InboundConnections} who is cut off when there is no more.
+ * Bounds the resources of a server that unauthenticated callers may take, whichever service they call. A call is charged for its bytes
+ * until it is served: until its request is complete or, for gossip, until the peer has proven its identity. {@link AdmissionLimits} has
+ * the bounds, and {@link InboundConnections} decides which connection is cut off at a bound.
  */
 public final class Admission {
-    /** Streams that a client may reset in so many seconds before its connection is cut; one that gives up a call does that once. */
+    /** Streams that a client may reset within the window before its connection is cut; giving up a call resets one stream. */
     private static final int RESETS = 1000;
 
     private static final int RESETS_SECONDS = 30;
 
     private final AdmissionLimits limits;
-    private final InboundConnections visitors;
+    private final InboundConnections connections;
     private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
     private volatile @Nullable Channel held;
     private boolean holds;
@@ -43,20 +43,20 @@ public final class Admission {
     /** Tells a connection from others by its two addresses, as gRPC does not say which channel is whose. */
     private record Ends(SocketAddress remote, SocketAddress local) {}
 
-    private record Arrival(Channel channel, InboundConnection visitor) {}
+    private record Arrival(Channel channel, InboundConnection connection) {}
 
     /** @param refused told whom we have cut off, by address, and why; on any thread */
     public Admission(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
         this.limits = limits;
-        this.visitors = new InboundConnections(limits, refused);
+        this.connections = new InboundConnections(limits, refused);
     }
 
-    /** Has the server that is guarded next take its port and accept nobody: who connects waits until {@link #open}. */
+    /** Has the next guarded server bind its port without accepting connections; callers wait until {@link #open}. */
     public void hold() {
         holds = true;
     }
 
-    /** Accepts those who wait, and everybody who comes. */
+    /** Accepts the waiting connections and all later ones. */
     public void open() {
         Channel waiting = held;
         if (waiting != null) {
@@ -88,7 +88,7 @@ public final class Admission {
 
     /** Hosts whose handshakes the bundled BoringSSL has failed at. */
     JdkTlsFallback rareClients() {
-        return visitors.rareClients();
+        return connections.rareClients();
     }
 
     /** Bounds the requests of a service that are served at once; those that are not complete yet do not count. */
@@ -110,7 +110,7 @@ public final class Admission {
             long patience = limits.request().toNanos();
             rounds = context.executor()
                     .scheduleWithFixedDelay(
-                            () -> visitors.endOverdue(patience), patience, patience, TimeUnit.NANOSECONDS);
+                            () -> connections.endOverdue(patience), patience, patience, TimeUnit.NANOSECONDS);
             context.fireChannelActive();
         }
 
@@ -125,16 +125,16 @@ public final class Admission {
         @Override
         public void channelRead(ChannelHandlerContext context, Object accepted) {
             Channel channel = (Channel) accepted;
-            InboundConnection visitor =
+            InboundConnection connection =
                     new InboundConnection(String.valueOf(channel.remoteAddress()), () -> cut(channel));
-            channel.pipeline().addFirst(new Step(visitor));
+            channel.pipeline().addFirst(new Step(connection));
             Ends ends = new Ends(channel.remoteAddress(), channel.localAddress());
-            arrivals.put(ends, new Arrival(channel, visitor));
+            arrivals.put(ends, new Arrival(channel, connection));
             channel.closeFuture().addListener(closed -> {
                 arrivals.remove(ends);
-                visitors.leave(visitor);
+                connections.leave(connection);
             });
-            visitors.enter(visitor);
+            connections.enter(connection);
             context.fireChannelRead(accepted);
         }
 
@@ -151,20 +151,20 @@ public final class Admission {
 
     /** Stands before all other handlers of a connection. */
     private final class Step extends ChannelInboundHandlerAdapter {
-        private final InboundConnection visitor;
+        private final InboundConnection connection;
 
-        Step(InboundConnection visitor) {
-            this.visitor = visitor;
+        Step(InboundConnection connection) {
+            this.connection = connection;
         }
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            visitor.arrive();
+            connection.arrive();
         }
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
-            visitor.hear();
+            connection.hear();
             context.fireChannelRead(bytes);
         }
 
@@ -174,7 +174,7 @@ public final class Admission {
             // Of a connection that was closed without a word only the next handlers will say that its handshake has
             // failed.
             if (tls != null && tls.handshakeFuture().cause() != null) {
-                visitors.rareClients().set(visitor.host(), tls.engine() instanceof ReferenceCountedOpenSslEngine);
+                connections.rareClients().set(connection.host(), tls.engine() instanceof ReferenceCountedOpenSslEngine);
             }
             context.fireChannelInactive();
         }
@@ -190,12 +190,12 @@ public final class Admission {
                 return transport;
             }
             RequestFrames.watch(
-                    visitors,
-                    arrival.visitor(),
+                    connections,
+                    arrival.connection(),
                     limits.introduction(),
                     arrival.channel().pipeline().get(Http2ConnectionHandler.class));
             return transport.toBuilder()
-                    .set(InboundCall.OF_TRANSPORT, arrival.visitor())
+                    .set(InboundCall.OF_TRANSPORT, arrival.connection())
                     .build();
         }
     }

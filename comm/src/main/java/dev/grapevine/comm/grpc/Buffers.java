@@ -46,7 +46,7 @@ final class Buffers extends PooledByteBufAllocator {
         }
     }
 
-    /** Tells who looks after this thread of a failure that others would take for one of a connection. */
+    /** Reports the failure to the thread's exception handler, since Netty would take it for the failure of one connection. */
     static OutOfMemoryError reported(OutOfMemoryError failure) {
         Thread thread = Thread.currentThread();
         thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);

@@ -11,7 +11,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * the clients, because Go's and Java's withhold a certificate that is not of one of them.
  */
 final class ClientTrust extends EngineTrust {
-    /** Of all certificates that a client presents together, in bytes. What it costs to read them grows with the names in them. */
+    /** The size of all certificates that a client presents, in bytes. The cost of reading certificates grows with the names in them. */
     static final int MAX_BYTES = 16 << 10;
 
     private final boolean required;

@@ -60,7 +60,7 @@ public final class FrameMarshaller implements MethodDescriptor.Marshaller<ByteSt
             this.input = bytes.newInput();
         }
 
-        /** Writes what is left straight from where it is, in the pieces that it has. */
+        /** Writes the remaining bytes piece by piece, without copying them. */
         @Override
         public int drainTo(OutputStream target) throws IOException {
             ByteString left = bytes.substring(bytes.size() - input.available());

@@ -101,10 +101,10 @@ abstract class GrpcStream implements FrameStream {
     /** A frame is about to be delivered. */
     void arriving() {}
 
-    /** The other side has proven who it is. */
+    /** The peer has proven its identity, which lifts the limits for strangers. */
     abstract void trust();
 
-    /** The stream is over, whoever ended it: called once. */
+    /** Called once when the stream is over, whichever side ended it. */
     abstract void released();
 
     abstract boolean canSend();

@@ -19,7 +19,7 @@ final class HandshakeByteLimit extends ClientStreamTracer {
         this.exceeded = exceeded;
     }
 
-    /** The peer has proven who it is. */
+    /** The peer has proven its identity. */
     void lift() {
         lifted = true;
     }

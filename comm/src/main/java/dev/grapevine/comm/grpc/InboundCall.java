@@ -9,8 +9,8 @@ import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call, from its first frame to its last: what it has brought, and whether it is being served. Its connection is charged for what it brings
- * until then. Safe from any thread.
+ * A call from its first frame to its last: the bytes that it has brought, and whether it is being served. Until it is served, its
+ * connection is charged for the bytes. Safe from any thread.
  */
 final class InboundCall {
     /** The cost of a call that has brought nothing but headers, which may have 8 KiB. */
@@ -19,14 +19,14 @@ final class InboundCall {
     /** The header by which a call's handler learns its HTTP/2 stream, of which gRPC tells it nothing. */
     static final AsciiString STREAM = AsciiString.of("grapevine-stream");
 
-    /** The visitor that has made the connection of a call. */
-    static final Attributes.Key<InboundConnection> OF_TRANSPORT = Attributes.Key.create("grapevine-visitor");
+    /** The connection that has made the connection of a call. */
+    static final Attributes.Key<InboundConnection> OF_TRANSPORT = Attributes.Key.create("grapevine-connection");
 
     private static final Metadata.Key<String> STREAM_KEY =
             Metadata.Key.of(STREAM.toString(), Metadata.ASCII_STRING_MARSHALLER);
 
-    private final InboundConnections visitors;
-    private final InboundConnection visitor;
+    private final InboundConnections connections;
+    private final InboundConnection connection;
     private final boolean introduction;
     private final Runnable reset;
     private long held = COST;
@@ -41,26 +41,26 @@ final class InboundCall {
      * @param introduction whether nothing is due of it but who the peer is
      * @param reset ends the call at once, and tells both sides
      */
-    InboundCall(InboundConnections visitors, InboundConnection visitor, boolean introduction, Runnable reset) {
-        this.visitors = visitors;
-        this.visitor = visitor;
+    InboundCall(InboundConnections connections, InboundConnection connection, boolean introduction, Runnable reset) {
+        this.connections = connections;
+        this.connection = connection;
         this.introduction = introduction;
         this.reset = reset;
-        visitors.note(visitor, held, 0);
+        connections.note(connection, held, 0);
     }
 
     /** That of a call; null if the call is over already, or its server has no admission. */
     static @Nullable InboundCall of(ServerCall<?, ?> call, Metadata headers) {
-        InboundConnection visitor = call.getAttributes().get(OF_TRANSPORT);
+        InboundConnection connection = call.getAttributes().get(OF_TRANSPORT);
         String stream = headers.get(STREAM_KEY);
-        return visitor == null || stream == null ? null : visitor.requests.get(Integer.parseInt(stream));
+        return connection == null || stream == null ? null : connection.requests.get(Integer.parseInt(stream));
     }
 
     /** Notes what has come; false if it is an introduction, and longer than one may be. */
     synchronized boolean bring(int bytes, long longestIntroduction) {
         if (!over) {
             held += bytes;
-            visitors.note(visitor, bytes, 0);
+            connections.note(connection, bytes, 0);
         }
         return !introduction || held - COST <= longestIntroduction;
     }
@@ -68,13 +68,13 @@ final class InboundCall {
     /** Marks the request as complete, with somebody at work on it. */
     synchronized void serve() {
         if (!over) {
-            visitors.note(visitor, -held, served ? 0 : 1);
+            connections.note(connection, -held, served ? 0 : 1);
             held = 0;
             served = true;
         }
     }
 
-    /** The caller has proven who he is: the call may bring what it likes from now on. */
+    /** The caller has proven its identity, so the call's bytes are no longer charged. */
     void trust() {
         trusted = true;
         serve();
@@ -96,17 +96,17 @@ final class InboundCall {
     /** The client has so many bytes of the answer before it, and takes none at the moment. */
     synchronized void unread(long bytes) {
         if (!over && !refused) {
-            visitors.unread().add(this, bytes);
+            connections.unread().add(this, bytes);
         }
     }
 
     /** The client takes more. */
     void read() {
-        visitors.unread().remove(this);
+        connections.unread().remove(this);
     }
 
     String host() {
-        return visitor.host();
+        return connection.host();
     }
 
     void reset() {
@@ -115,14 +115,14 @@ final class InboundCall {
 
     void refuse(Rejection why) {
         refused = true;
-        visitors.refuse(visitor, this, why);
+        connections.refuse(connection, this, why);
     }
 
     /** Cuts off a peer that has a certificate and has not shown it: Java's TLS, with which its host is met next, takes more kinds of them. */
     void meetWithJavaTls() {
-        visitors.rareClients().set(visitor.host(), true);
-        visitors.refuse(
-                visitor,
+        connections.rareClients().set(connection.host(), true);
+        connections.refuse(
+                connection,
                 new Rejection(Transport.WITHHELD_CERTIFICATE, "its certificate was not shown; it may try again"));
     }
 
@@ -132,14 +132,14 @@ final class InboundCall {
             served = false;
             held = COST;
             waitingSince = System.nanoTime();
-            visitors.note(visitor, held, -1);
+            connections.note(connection, held, -1);
         }
     }
 
     synchronized void end() {
         if (!over) {
             over = true;
-            visitors.note(visitor, -held, served ? -1 : 0);
+            connections.note(connection, -held, served ? -1 : 0);
             read();
         }
     }

@@ -4,7 +4,7 @@ import dev.grapevine.comm.FairShare;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** A connection that somebody has made to us. Its counts belong to {@link InboundConnections}. */
+/** A connection that a client has made to this node. Its counts belong to {@link InboundConnections}. */
 final class InboundConnection {
     private static final ThreadLocal<String> ARRIVING = new ThreadLocal<>();
 
@@ -34,7 +34,7 @@ final class InboundConnection {
         this.cut = cut;
     }
 
-    /** The connection that is set up on this thread is the visitor's. */
+    /** The connection that is set up on this thread is the connection's. */
     void arrive() {
         ARRIVING.set(host);
     }

@@ -10,8 +10,8 @@ import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 
 /**
- * The connections of a server, and what they take of it without having been let in. Nobody is turned away; when something is full, whoever
- * takes most of it is cut off, as {@link FairShare} says. Safe from any thread.
+ * The connections of a server, and the resources that they take before they are authenticated. No connection is turned away; when a
+ * resource is full, the connection that takes most of it is cut off, as {@link FairShare} decides. Safe from any thread.
  */
 final class InboundConnections {
     /** How many times longer than for a request we wait for a client to read the next message: it may be at work on the last one. */
@@ -24,7 +24,7 @@ final class InboundConnections {
     private final Set<InboundConnection> all = new LinkedHashSet<>();
     private long held;
 
-    private record Excess(InboundConnection visitor, Rejection why) {}
+    private record Excess(InboundConnection connection, Rejection why) {}
 
     /** @param refused told whom we have cut off, by address, and why */
     InboundConnections(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
@@ -41,35 +41,35 @@ final class InboundConnections {
         return rareClients;
     }
 
-    void enter(InboundConnection visitor) {
+    void enter(InboundConnection connection) {
         synchronized (this) {
-            all.add(visitor);
+            all.add(connection);
         }
         keepLimits();
     }
 
     /** A connection is over; false if that was known. */
-    synchronized boolean leave(InboundConnection visitor) {
-        boolean known = all.remove(visitor);
-        held -= known ? visitor.held : 0;
+    synchronized boolean leave(InboundConnection connection) {
+        boolean known = all.remove(connection);
+        held -= known ? connection.held : 0;
         return known;
     }
 
-    /** Cuts a connection off for what it does. What it has sent before may still come after that. */
-    void refuse(InboundConnection visitor, Rejection why) {
-        if (leave(visitor)) {
-            visitor.cut();
-            refused.accept(visitor.address(), why);
+    /** Cuts a misbehaving connection off. Frames that it has sent before may still arrive. */
+    void refuse(InboundConnection connection, Rejection why) {
+        if (leave(connection)) {
+            connection.cut();
+            refused.accept(connection.address(), why);
         }
     }
 
-    /** Ends one call for what its client does. */
-    void refuse(InboundConnection visitor, InboundCall request, Rejection why) {
+    /** Ends one call because its client misbehaves. */
+    void refuse(InboundConnection connection, InboundCall request, Rejection why) {
         request.reset();
-        refused.accept(visitor.address(), why);
+        refused.accept(connection.address(), why);
     }
 
-    /** Cuts off whoever has let a call wait for so many nanoseconds, and ends what nobody reads. */
+    /** Cuts off connections that have let a call wait for {@code patience} nanoseconds, and ends calls whose answers are not read. */
     void endOverdue(long patience) {
         unread.refuseOverdue(patience * MESSAGE);
         List<InboundConnection> present;
@@ -78,18 +78,18 @@ final class InboundConnections {
         }
         // Without our lock: a request that brings something takes it after its own.
         present.stream()
-                .filter(visitor -> visitor.isOverdue(patience))
-                .forEach(visitor -> refuse(
-                        visitor,
+                .filter(connection -> connection.isOverdue(patience))
+                .forEach(connection -> refuse(
+                        connection,
                         new Rejection("request-timeout", "a call neither brought its request nor took its answer")));
     }
 
     /** Notes that a connection holds so many bytes more, and has so many calls more that are served. */
-    void note(InboundConnection visitor, long bytes, int served) {
+    void note(InboundConnection connection, long bytes, int served) {
         synchronized (this) {
-            visitor.served += served;
-            visitor.held += bytes;
-            held += all.contains(visitor) ? bytes : 0;
+            connection.served += served;
+            connection.held += bytes;
+            held += all.contains(connection) ? bytes : 0;
         }
         if (bytes > 0) {
             keepLimits();
@@ -98,7 +98,7 @@ final class InboundConnections {
 
     private void keepLimits() {
         for (Optional<Excess> next = excess(); next.isPresent(); next = excess()) {
-            refuse(next.get().visitor(), next.get().why());
+            refuse(next.get().connection(), next.get().why());
         }
     }
 
@@ -111,7 +111,10 @@ final class InboundConnections {
                             "it held most of " + limits.bytes() + " bytes of requests that are not complete"));
         }
         return all.size() > limits.connections()
-                        && all.stream().filter(visitor -> visitor.served == 0).count() > limits.connections()
+                        && all.stream()
+                                        .filter(connection -> connection.served == 0)
+                                        .count()
+                                > limits.connections()
                 ? greediest(
                         InboundConnection::idleness,
                         new Rejection(
@@ -121,6 +124,6 @@ final class InboundConnections {
     }
 
     private Optional<Excess> greediest(ToLongFunction<InboundConnection> share, Rejection why) {
-        return FairShare.greediest(all, InboundConnection::host, share).map(visitor -> new Excess(visitor, why));
+        return FairShare.greediest(all, InboundConnection::host, share).map(connection -> new Excess(connection, why));
     }
 }

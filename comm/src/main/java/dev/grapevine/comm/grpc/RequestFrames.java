@@ -22,18 +22,21 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     private static final int FRAME = 256;
 
     private final Http2ConnectionHandler http2;
-    private final InboundConnections visitors;
-    private final InboundConnection visitor;
+    private final InboundConnections connections;
+    private final InboundConnection connection;
     private final int introduction;
     private final Http2LocalFlowController window;
 
     private RequestFrames(
-            InboundConnections visitors, InboundConnection visitor, int introduction, Http2ConnectionHandler http2) {
+            InboundConnections connections,
+            InboundConnection connection,
+            int introduction,
+            Http2ConnectionHandler http2) {
         super(http2.decoder().frameListener());
         this.http2 = http2;
         this.window = http2.decoder().flowController();
-        this.visitors = visitors;
-        this.visitor = visitor;
+        this.connections = connections;
+        this.connection = connection;
         this.introduction = introduction;
     }
 
@@ -44,8 +47,11 @@ final class RequestFrames extends Http2FrameListenerDecorator {
      *     be on its way behind that, because a peer does not wait until we have looked at it
      */
     static void watch(
-            InboundConnections visitors, InboundConnection visitor, int introduction, Http2ConnectionHandler http2) {
-        RequestFrames frames = new RequestFrames(visitors, visitor, introduction, http2);
+            InboundConnections connections,
+            InboundConnection connection,
+            int introduction,
+            Http2ConnectionHandler http2) {
+        RequestFrames frames = new RequestFrames(connections, connection, introduction, http2);
         http2.decoder().frameListener(frames);
         http2.connection().addListener(new Http2ConnectionAdapter() {
             @Override
@@ -56,7 +62,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     }
 
     private void end(int streamId) {
-        InboundCall request = visitor.requests.remove(streamId);
+        InboundCall request = connection.requests.remove(streamId);
         if (request != null) {
             request.end();
         }
@@ -74,10 +80,13 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             boolean endOfStream)
             throws Http2Exception {
         boolean gossip = String.valueOf(headers.path()).startsWith("/" + GossipMethods.SERVICE);
-        visitor.requests.computeIfAbsent(
+        connection.requests.computeIfAbsent(
                 streamId,
                 begins -> new InboundCall(
-                        visitors, visitor, gossip, () -> context.executor().execute(() -> reset(context, streamId))));
+                        connections,
+                        connection,
+                        gossip,
+                        () -> context.executor().execute(() -> reset(context, streamId))));
         headers.setLong(InboundCall.STREAM, streamId);
         super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
     }
@@ -91,13 +100,13 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     @Override
     public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
             throws Http2Exception {
-        InboundCall request = visitor.requests.get(streamId);
+        InboundCall request = connection.requests.get(streamId);
         if (request == null || request.isTrusted()) {
             return super.onDataRead(context, streamId, data, padding, endOfStream);
         }
         if (!request.bring(data.readableBytes() + FRAME, (long) introduction + window.initialWindowSize())) {
-            visitors.refuse(
-                    visitor,
+            connections.refuse(
+                    connection,
                     new Rejection("too-much-before-handshake", "a message of more than " + introduction + " bytes"));
             return data.readableBytes() + padding;
         }
@@ -123,7 +132,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
 
     @Override
     public void onRstStreamRead(ChannelHandlerContext context, int streamId, long errorCode) throws Http2Exception {
-        InboundCall request = visitor.requests.get(streamId);
+        InboundCall request = connection.requests.get(streamId);
         if (request != null) {
             request.cancel();
         }

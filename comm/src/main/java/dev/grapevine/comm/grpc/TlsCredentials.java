@@ -73,7 +73,7 @@ public record TlsCredentials(List<X509Certificate> chain, PrivateKey key) {
         return new TlsCredentials(chain, key.key());
     }
 
-    /** Presents this certificate to whoever asks for one, whichever authorities it names. */
+    /** Presents this certificate to any peer that asks for one, whichever authorities the peer names. */
     public X509ExtendedKeyManager keyManager() {
         return new SingleKeyManager(this);
     }

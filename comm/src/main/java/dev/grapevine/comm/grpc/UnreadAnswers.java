@@ -48,7 +48,7 @@ final class UnreadAnswers {
         return answer == null ? 0 : answer.bytes();
     }
 
-    /** The client has read what it had before it, or the call is over. */
+    /** The client has read the pending answers, or the call is over. */
     synchronized void remove(InboundCall request) {
         Answer answer = all.remove(request);
         bytes -= answer == null ? 0 : answer.bytes();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class InboundConnectionsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    private final InboundConnections visitors = new InboundConnections(
+    private final InboundConnections connections = new InboundConnections(
             new AdmissionLimits(100, 1 << 20, 1 << 20, 1 << 10, LONG, LONG), (address, why) -> {});
 
     @Test
@@ -32,35 +32,35 @@ class InboundConnectionsTest {
 
     @Test
     void endsCallsWhoseClientsReadNothingForTooLong() {
-        InboundConnection visitor = new InboundConnection("127.0.0.1:1", () -> {});
+        InboundConnection connection = new InboundConnection("127.0.0.1:1", () -> {});
         List<String> ended = new ArrayList<>();
-        InboundCall reading = new InboundCall(visitors, visitor, false, () -> ended.add("reading"));
-        InboundCall stalled = new InboundCall(visitors, visitor, false, () -> ended.add("stalled"));
-        InboundCall over = new InboundCall(visitors, visitor, false, () -> ended.add("over"));
+        InboundCall reading = new InboundCall(connections, connection, false, () -> ended.add("reading"));
+        InboundCall stalled = new InboundCall(connections, connection, false, () -> ended.add("stalled"));
+        InboundCall over = new InboundCall(connections, connection, false, () -> ended.add("over"));
         List.of(reading, stalled, over).forEach(request -> request.unread(1));
         reading.read();
         over.end();
         over.unread(1);
 
-        visitors.endOverdue(0);
+        connections.endOverdue(0);
 
         assertThat(ended).containsExactly("stalled");
     }
 
     @Test
     void aSearchForOverdueCallsDoesNotStopThoseThatBringTheirRequest() throws InterruptedException {
-        InboundConnection visitor = new InboundConnection("127.0.0.1:1", () -> {});
-        visitors.enter(visitor);
-        InboundCall request = new InboundCall(visitors, visitor, false, () -> {});
-        visitor.requests.put(1, request);
-        Thread search = new Thread(() -> visitors.endOverdue(LONG.toNanos()));
+        InboundConnection connection = new InboundConnection("127.0.0.1:1", () -> {});
+        connections.enter(connection);
+        InboundCall request = new InboundCall(connections, connection, false, () -> {});
+        connection.requests.put(1, request);
+        Thread search = new Thread(() -> connections.endOverdue(LONG.toNanos()));
 
         synchronized (request) { // as while a frame of it is being noted
             search.start();
             while (search.getState() != Thread.State.BLOCKED) {
                 Thread.onSpinWait();
             }
-            assertThat(CompletableFuture.runAsync(() -> visitors.note(visitor, 1, 0)))
+            assertThat(CompletableFuture.runAsync(() -> connections.note(connection, 1, 0)))
                     .succeedsWithin(Duration.ofSeconds(5));
         }
         search.join();

@@ -151,7 +151,7 @@ public record ChannelConfig(
         }
     }
 
-    /** Checks the parts that may not change from one configuration to the next, whoever signs for it. */
+    /** Checks the parts that may not change from one configuration to the next, whatever signatures the change has. */
     private static final class Succession {
         private Succession() {}
 

@@ -163,7 +163,7 @@ record CertificateForm(ByteString signed, ByteString plain) {
 
         private ValidityForm() {}
 
-        /** Both times, in a form that everybody reads. */
+        /** Both times of the validity, in a form that every parser reads. */
         static ByteString of(DerCursor in) throws RefusedException {
             ByteString first = time(in);
             return DerCursor.value(SEQUENCE, first.concat(time(in)));

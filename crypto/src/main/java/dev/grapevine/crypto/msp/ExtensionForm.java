@@ -12,7 +12,7 @@ import dev.grapevine.proto.RefusedException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Go's demands on the extensions that it knows, whether or not anybody goes by them later. */
+/** Go's demands on the extensions that Go knows, whether or not an extension is used later. */
 final class ExtensionForm {
     private static final ByteString AUTHORITY_INFORMATION = ByteString.fromHex("2b06010505070101");
     private static final ByteString STANDARD = ByteString.fromHex("551d");

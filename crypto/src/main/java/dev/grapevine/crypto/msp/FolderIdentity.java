@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /**
- * An identity as an MSP directory has it, for programs that sign a few messages and end. Nobody has checked here that the MSP is in order and
- * this a member of it, which {@link X509SigningIdentity} does: that takes longer than all else they do, and whoever gets the messages checks it again.
+ * An identity as an MSP directory has it, for programs that sign a few messages and end. Unlike {@link X509SigningIdentity} it checks
+ * neither the MSP nor the membership: that check takes longer than all else such programs do, and the receiver of the messages repeats it.
  */
 public record FolderIdentity(MspId mspId, ByteString serialized, PkiId pkiId, PayloadSigner signer)
         implements SigningIdentity {

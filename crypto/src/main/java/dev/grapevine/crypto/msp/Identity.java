@@ -16,8 +16,8 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Someone who claims to be a member of an organisation; whether that holds is for {@link #validate()} to tell. What it
- * finds out it remembers: an MSP never changes.
+ * A certificate that claims membership of an organisation; {@link #validate()} judges the claim. Results are remembered, since an MSP
+ * never changes.
  */
 public final class Identity {
     private final Msp msp;

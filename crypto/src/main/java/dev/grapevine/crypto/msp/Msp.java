@@ -150,7 +150,7 @@ public final class Msp {
                 .toList();
     }
 
-    /** The hash its members sign over; none if the configuration names one that nobody knows. */
+    /** The hash over which members sign; empty if the configuration names an unknown one. */
     public Optional<HashFamily> hashFamily() {
         return hashes;
     }

@@ -1,6 +1,6 @@
 /**
- * Certificates and private keys as people keep them: one reader of PEM for every file and every text. It takes what Go's
- * programs take, so that a folder that serves a Fabric peer serves a node, and says of the rest what is wrong with it.
+ * Certificates and private keys as people keep them: one PEM reader for every file and text. The reader takes whatever Go's programs take,
+ * so that a Fabric peer's folder serves a node, and names the fault of any other input.
  */
 @NullMarked
 package dev.grapevine.crypto.pem;

@@ -5,6 +5,6 @@ import org.hyperledger.fabric.protos.common.MSPPrincipal;
 /** An identity whose signature has been found good, as policies see it. */
 @FunctionalInterface
 public interface Signatory {
-    /** Whether it is what the principal demands; that includes its being valid. */
+    /** Whether this identity is valid and satisfies the principal. */
     boolean satisfies(MSPPrincipal principal);
 }

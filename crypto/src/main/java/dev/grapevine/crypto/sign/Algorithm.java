@@ -15,7 +15,7 @@ final class Algorithm {
         engine = ThreadLocal.withInitial(() -> create(name, provider));
     }
 
-    /** This thread's engine; whoever takes it initialises it first. */
+    /** This thread's engine, which the caller has to initialise. */
     Signature engine() {
         return engine.get();
     }

@@ -5,8 +5,8 @@ import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
 
 /**
- * Reads values of certificates and signatures one after the other as Go does: tags of one byte, definite lengths in their shortest form. What
- * nobody asks for is not looked at.
+ * Reads values of certificates and signatures one after the other as Go does: tags of one byte, definite lengths in their shortest form.
+ * Values that are not asked for are not examined.
  */
 public final class DerCursor {
     public static final int BOOLEAN = 0x01;

@@ -11,7 +11,7 @@ public final class ProbableKey {
     /** So many letters may have one wrong. */
     private static final int LETTERS_FOR_A_SLIP = 5;
 
-    /** More of them would help nobody. */
+    /** More suggestions would not help. */
     private static final int MOST = 3;
 
     private ProbableKey() {}

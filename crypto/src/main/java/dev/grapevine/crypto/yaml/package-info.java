@@ -1,6 +1,6 @@
 /**
- * Files that people write: YAML in whatever form their editor has saved it, every value as it was typed, and keys that were misspelt.
- * Nothing here knows what a key means.
+ * Files that people write: YAML in any encoding that editors save, values as they were typed, and misspelt keys. No class here knows the
+ * meaning of a key.
  */
 @NullMarked
 package dev.grapevine.crypto.yaml;

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Asks the voters of a lease who has it. No token is as small as that of the question, so each refuses, and says to whom it has given its word. */
+/**
+ * Asks the voters of a lease for its holder. The question carries a token smaller than any real one, so each voter refuses and names the
+ * holder that has its vote.
+ */
 final class HolderQuery {
     private final Lease.Terms terms;
     private final Set<PkiId> asked;

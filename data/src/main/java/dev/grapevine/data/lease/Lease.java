@@ -48,7 +48,7 @@ public final class Lease implements AutoCloseable {
     private Held asking = Held.NEVER;
     private int tries;
     private boolean isNew = true;
-    /** Whether what it is for is no part of this process, and may go on without it. */
+    /** Whether the work that the lease guards runs outside this process, and may outlive it. */
     private volatile boolean lent;
 
     private volatile Held held = Held.NEVER;
@@ -91,8 +91,8 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * A number larger than those of all who had the lease before. A storage that refuses a smaller one than it has seen is safe from whoever
-     * goes on without the lease, as after a long pause. 0 if this peer never had it.
+     * The fencing token: a number larger than those of all earlier holders. A storage that refuses a token smaller than one it has seen is
+     * safe from a holder that goes on without the lease, as after a long pause. 0 if this peer never had the lease.
      */
     public long token() {
         return held.token;
@@ -102,7 +102,7 @@ public final class Lease implements AutoCloseable {
         return terms.name;
     }
 
-    /** For how long this peer has it though nobody renews it any more; zero if it has not. */
+    /** How long this peer holds the lease without a further renewal; zero if it does not hold it. */
     public Duration timeLeft() {
         Held now = held;
         return holds() ? now.left(scheduler.nanoTime(), scheduler.wallTime()) : Duration.ZERO;
@@ -127,7 +127,7 @@ public final class Lease implements AutoCloseable {
         scheduler.execute(this::end);
     }
 
-    /** Gives the lease back, so that others can have it at once. */
+    /** Gives the lease back, so that another peer can have it at once. */
     @Override
     public void close() {
         lent = false;
@@ -220,7 +220,7 @@ public final class Lease implements AutoCloseable {
             end();
             tell();
         } else {
-            // Several that ask at once may share the votes so that nobody has enough: one has to be first.
+            // Peers that ask at once may split the votes so that none has a majority: one peer has to be first.
             long longest = SHORTEST_PAUSE
                     .multipliedBy(1L << Math.min(tries, MOST_DOUBLINGS))
                     .toNanos();

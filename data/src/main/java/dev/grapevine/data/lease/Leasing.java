@@ -111,7 +111,7 @@ public final class Leasing {
         voters.forEach(voter -> send(question, voter));
     }
 
-    /** Gives back a lease that this peer has, whoever has taken it here; false if it has none of that name. */
+    /** Gives back a lease of this peer, whichever local caller has taken it; false if the peer has no lease of that name. */
     public boolean release(Scope scope, String name) {
         List<Lease> released = leases.stream()
                 .filter(lease -> lease.isOf(scope, name) && lease.holds())

@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
  * restart it counts the durations anew. On the loop only.
  */
 final class Voter {
-    /** Leases of one scope, in shares of those who have them. */
+    /** Leases of one scope, divided in shares among their holders. */
     private static final int MOST = 10_000;
 
     private static final Duration BETWEEN_SWEEPS = Duration.ofSeconds(1);
     private static final Duration BEFORE_READING_AGAIN = Duration.ofMinutes(1);
 
-    /** How far a token may be beyond all others, so that nobody uses up the numbers. */
+    /** How far a token may be beyond all earlier tokens, so that no peer uses up the numbers. */
     private static final long MOST_AHEAD = 1L << 32;
 
     private final Logger log = LoggerFactory.getLogger(Voter.class);
@@ -171,7 +171,7 @@ final class Voter {
         return wanted.toBuilder().setGranted(false).setToken(highest).setHolder(ByteString.EMPTY);
     }
 
-    /** Whether a peer may have one more lease. Forgets those that nobody has, if there are many. */
+    /** Whether a peer may have one more lease. Forgets the leases without a holder, if there are many. */
     private boolean hasRoom(String scope, PkiId holder) {
         if (!places(scope).hasRoomFor(holder.bytes()) && scheduler.nanoTime() - nextSweep >= 0) {
             nextSweep = scheduler.nanoTime() + BETWEEN_SWEEPS.toNanos();
@@ -180,7 +180,7 @@ final class Voter {
         return places(scope).hasRoomFor(holder.bytes());
     }
 
-    /** Of the tokens of what nobody has the largest is enough. */
+    /** Of the leases without a holder only the largest token has to be kept. */
     private boolean isForgotten(Word word) {
         if (isInForce(word)) {
             return false;

@@ -6,7 +6,7 @@ import dev.grapevine.proto.time.Scheduler;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Probes others for those who have asked: over the link if there is one, else by the gRPC Ping. */
+/** Probes a peer on behalf of another one: over the link if there is one, else by the gRPC Ping. */
 final class IndirectProber {
     /** Requests in work at a time at most. */
     private static final int MAX_PENDING = 500;

@@ -97,7 +97,7 @@ public record LivenessConfig(
         return Duration.ofNanos((long) (suspicionMultiplier * scale * probeInterval.toNanos()));
     }
 
-    /** The suspicion that nobody confirms. */
+    /** How long a suspicion lasts that no other peer confirms. */
     Duration longestSuspicion(int n) {
         return shortestSuspicion(n).multipliedBy(suspicionMaxMultiplier);
     }

@@ -19,7 +19,7 @@ record Messenger(LivenessPorts ports, RumourMill rumours, Suspicions suspicions)
         ports.ping(peer, answered);
     }
 
-    /** Asks for a sign of life. Who is under suspicion learns of it first, so that it can refute (Lifeguard). */
+    /** Asks for a sign of life. A suspected target learns of the suspicion first, so that it can refute (Lifeguard). */
     void probe(PkiId target, long number) {
         Probe.Builder probe = Probe.newBuilder().setNumber(number);
         suspicions

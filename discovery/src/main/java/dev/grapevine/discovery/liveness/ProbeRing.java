@@ -62,7 +62,7 @@ final class ProbeRing {
         return near().targets();
     }
 
-    /** Those we probe and those who probe us, each once. */
+    /** The peers that this node probes and the peers that probe it, each once. */
     List<PkiId> neighbours() {
         return near().neighbours();
     }

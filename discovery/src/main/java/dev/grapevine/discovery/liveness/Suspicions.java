@@ -18,7 +18,7 @@ final class Suspicions {
     private final Expired expired;
     private final Map<PkiId, Case> cases = new TreeMap<>();
 
-    /** Takes the end of a suspicion that nobody refuted. */
+    /** Takes the end of a suspicion that was not refuted. */
     interface Expired {
         /**
          * Called when its time has run out.

@@ -34,7 +34,7 @@ public final class Swim {
     private final IndirectProber helper;
     private final RumourIntake intake;
     private final Statements statements;
-    /** Suspicions that one peer may begin: each costs the accused a refutation that goes to everybody. */
+    /** Suspicions that one peer may begin: each costs the accused a refutation that goes to all members. */
     private final RateLimit accusations;
 
     private final FalseAlarms falseAlarms;
@@ -119,7 +119,7 @@ public final class Swim {
         }
     }
 
-    /** Passes an alive message on that changes what others know of its peer. */
+    /** Spreads an alive message that is news of its peer. */
     public void announce(PkiId peer, SignedGossipMessage alive) {
         rumours.add(new Rumour(peer, peer, alive));
     }
@@ -192,7 +192,7 @@ public final class Swim {
                 .ifPresent(last -> messenger.say(peer, statements.accusation(dead, last, true)));
     }
 
-    /** Those we probe and those who probe us. */
+    /** The peers that this node probes and the peers that probe it. */
     public List<PkiId> neighbours() {
         return ring.neighbours();
     }

@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One round of the asking side: whom we asked under which nonce, who offered what, what we then asked of whom. */
+/** One round of the asking side: the partners and their nonces, the items that each partner offered, and the items requested from each. */
 final class PullRound {
     private final Map<PkiId, Asked> asked = new LinkedHashMap<>();
     private final Map<ByteString, Set<Asked>> offers = new LinkedHashMap<>();
     private boolean requesting;
 
-    /** A partner, its nonce, and what was asked of it. Compared by identity. */
+    /** A partner, its nonce, and the items that were requested from it. Compared by identity. */
     static final class Asked {
         private final RemotePeer peer;
         private final long nonce;
@@ -82,7 +82,7 @@ final class PullRound {
         offers.computeIfAbsent(id, unknown -> new LinkedHashSet<>()).add(partner);
     }
 
-    /** Ends the gathering of digests: for every item one of those who offer it is chosen. */
+    /** Ends the gathering of digests: for every item one of the partners that offer it is chosen. */
     List<Asked> chooseSources(RandomGenerator random) {
         requesting = true;
         offers.forEach((id, sources) ->

@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /** Leases for administrators. Waits for the node's loop. */
 record LeaseCalls(NodeRuntime<?> runtime) {
-    /** How soon a caller is told that its lease is lost: before anybody else can have it. */
+    /** How soon a caller is told that its lease is lost: before another peer can have the lease. */
     private static final Duration LOOK = Duration.ofMillis(50);
 
     private static final String LOST = "the lease is lost";

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Where this peer listens and what it tells others of that. */
+/** The address at which this peer listens, and the addresses that it advertises. */
 public final class Addresses {
     private static final List<String> ANY = List.of("", "0.0.0.0", "::");
 

@@ -24,7 +24,7 @@ public record KeyCatalogue(List<Key> entries) {
 
     /** What becomes of a key. */
     public enum Treatment {
-        /** It does what it does in Fabric. */
+        /** The key has the effect that it has in Fabric. */
         HONOURED,
         /** It does something else than in Fabric; the description says what. */
         DIFFERENT,

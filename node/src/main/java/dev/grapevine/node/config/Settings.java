@@ -109,7 +109,7 @@ public final class Settings {
         return asked;
     }
 
-    /** The variables that stand in for values of the file, with what they say. */
+    /** The variables that override values of the file, with their values. */
     public List<String> fromEnvironment() {
         return asked.stream()
                 .map(YamlTree::environmentName)
@@ -289,7 +289,7 @@ public final class Settings {
         }
     }
 
-    /** A value that checks itself when it is built; what it objects to becomes a fault. */
+    /** Builds a value that checks itself; an objection of the value becomes a fault. */
     public <T> T checked(Supplier<T> build, Supplier<T> standIn) {
         try {
             return build.get();

@@ -38,7 +38,7 @@ public final class MemberData implements DataPeers, MembershipListener {
     /** The property of a member of a cluster that names its data centre. */
     private static final String ZONE = "zone";
 
-    /** Where nobody probes, so many peers stand in for those that we probe. */
+    /** Without probes, so many peers stand in for the neighbours on the ring. */
     private static final int NEIGHBOURS = 4;
 
     private final NodePorts ports;

@@ -24,7 +24,7 @@ public final class SharedData {
         access.store();
     }
 
-    /** A map that everybody may change. */
+    /** A map that every member may change. */
     public SharedMap map(String name) {
         return new SharedMap(access, Reading.MAP.collection(name));
     }
@@ -34,7 +34,7 @@ public final class SharedData {
         return new OwnValues(access, Reading.OWN.collection(name));
     }
 
-    /** A set that everybody may change. All must read it by the same rule. */
+    /** A set that every member may change. All members must read it by the same rule. */
     public SharedSet set(String name, SetRule rule) {
         return new SharedSet(access, Reading.SET.collection(name), rule);
     }
@@ -44,12 +44,12 @@ public final class SharedData {
         return new SharedCounter(access, Reading.COUNTER.collection(name));
     }
 
-    /** Events that everybody may publish. */
+    /** Events that every member may publish. */
     public SharedEvents events(String name) {
         return new SharedEvents(access, Reading.EVENT.collection(name));
     }
 
-    /** Done once this member has what the others have, after it was started; or has found nobody for ten seconds. */
+    /** Done once this member has caught up with the other members after its start, or has found no member for ten seconds. */
     public CompletableFuture<Void> complete() {
         return access.runtime()
                 .begin((parts, done) -> access.entries().whenComplete(access.scope(), () -> done.complete(null)));
@@ -66,8 +66,8 @@ public final class SharedData {
     }
 
     /**
-     * Whether this member is the one for something, of those that are alive. That takes no message; so while somebody comes or goes, for some
-     * seconds, two may be told so, or nobody. Where that does harm, take a lease.
+     * Whether this member, among the living ones, is responsible for a name. The answer takes no message; so for some seconds after a
+     * member comes or goes, two members may be responsible, or none. Where that does harm, take a lease.
      */
     public CompletableFuture<Boolean> isResponsible(String something) {
         return access.runtime().ask(parts -> parts.member().data().isResponsible(access.scope(), something));

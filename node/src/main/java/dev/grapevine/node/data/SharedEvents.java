@@ -37,7 +37,7 @@ public final class SharedEvents {
                 Statement.of(collection, access.entries().newKey(), value).withTimeToLive(timeToLive));
     }
 
-    /** Publishes an event that replaces the last one that we have published under this name: nobody needs that any more. */
+    /** Publishes an event that replaces this member's last event of the same name. */
     public Write publish(String name, ByteString value, Duration timeToLive) {
         return access.write(Statement.of(collection, name, value).withTimeToLive(timeToLive));
     }

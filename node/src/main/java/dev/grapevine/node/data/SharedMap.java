@@ -48,7 +48,9 @@ public final class SharedMap {
         return values;
     }
 
-    /** Sets a value, which stays until somebody changes it, as long as this peer or another one of its organisation is there to renew it. */
+    /**
+     * Sets a value, which stays until a member changes it, as long as this peer or another one of its organisation is there to renew it.
+     */
     public Write put(String key, ByteString value) {
         return access.write(Statement.of(collection, key, value));
     }

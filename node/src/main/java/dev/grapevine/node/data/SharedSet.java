@@ -33,7 +33,7 @@ public final class SharedSet {
         return say(true, element);
     }
 
-    /** Removes an element, whoever has added it. */
+    /** Removes an element, whichever member has added it. */
     public Write remove(String element) {
         return say(false, element);
     }

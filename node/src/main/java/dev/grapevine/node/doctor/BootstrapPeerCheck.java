@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
-/** Judges what a bootstrap peer has shown and said. The first thing that is wrong explains what comes after it. */
+/** Judges the certificates and the introduction of a bootstrap peer. The first fault explains the later ones. */
 record BootstrapPeerCheck(NodeOptions own, Contact contact) {
     private static final String BOOTSTRAP = "peer.gossip.bootstrap";
 
@@ -85,7 +85,7 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
         }
     }
 
-    /** The other side ends the call before it says who it is. */
+    /** The bootstrap peer has ended the call without introducing itself. */
     private Optional<Finding> silent() {
         if (contact.identity().isPresent()) {
             return Optional.empty();

@@ -38,8 +38,8 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls peers as one of them does that only wants to know who is there, and takes note of what happens. It goes on where a peer would
- * hang up, with a server that it has no reason to believe: what it tells there, everybody may know.
+ * Calls peers as a peer's probe does, and records each step. Unlike a peer it goes on with a server that it cannot trust: its introduction
+ * holds only public data.
  */
 public final class HandshakeProbe {
     private static final Duration CONNECT = Duration.ofSeconds(3);

@@ -25,7 +25,7 @@ record OwnEndpointCheck(NodeOptions files, Contact contact) {
         return contact.identity().filter(this::isThisPeer).isPresent();
     }
 
-    /** Whether it runs with the identity that its files have, by which others look for it when they are asked. */
+    /** Whether the peer runs with the identity in its files, which is the identity that other peers are asked about. */
     boolean isUpToDate() {
         return contact.identity()
                 .filter(identity ->

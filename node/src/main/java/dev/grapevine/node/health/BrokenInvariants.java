@@ -17,7 +17,7 @@ public final class BrokenInvariants implements Consumer<Throwable> {
     private final Meters.Counter count;
     private volatile @Nullable Broken last;
 
-    /** One of them, and when it was caught. */
+    /** A broken invariant, and when it was caught. */
     public record Broken(Instant at, String what) {}
 
     public BrokenInvariants(Clock clock, Meters meters) {

@@ -35,12 +35,12 @@ public final class Messages {
     private static final int MAX_QUESTIONS = 1_000;
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
-    /** Bytes that wait for one listener, each message with what it costs besides; of one sender half as many. */
+    /** Bytes of the messages that wait for one listener, overhead included; one sender may have half as many. */
     private static final long MAX_WAITING = 32L << 20;
 
     private static final int OVERHEAD = 2048;
 
-    /** Whoever asks a thousand members dials most of them: so many at a time. */
+    /** Asking a thousand members dials most of them: so many at a time. */
     private static final int AT_ONCE = 64;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -95,17 +95,17 @@ public final class Messages {
         return ProgramMessage.newBuilder().setTopic(topic).setValue(value).build();
     }
 
-    /** Has somebody told of what is said on a topic, in place of who was told before. */
+    /** Sets the listener of a topic, in place of the previous listener. */
     public void listen(String topic, Consumer<Heard> told) {
         listeners.put(topic, new Listener(told));
     }
 
-    /** Ends what {@link #listen} began, unless somebody else is told by now. */
+    /** Ends what {@link #listen} began, unless the topic has another listener by now. */
     public void unlisten(String topic, Consumer<Heard> told) {
         listeners.computeIfPresent(topic, (any, listener) -> listener.told.equals(told) ? null : listener);
     }
 
-    /** Sends a message; whether it arrives nobody says. */
+    /** Sends a message, without a confirmation. */
     public void tell(PkiId member, ProgramMessage message) {
         send(message, List.of(member));
     }
@@ -159,7 +159,7 @@ public final class Messages {
         }
     }
 
-    /** Nobody answers any more. */
+    /** Fails the open questions, since no answer can come any more. */
     public void stop() {
         List.copyOf(questions.keySet()).forEach(this::end);
     }

@@ -18,7 +18,7 @@ public final class JvmMeters {
         this.meters = meters;
     }
 
-    /** Adds them to what is scraped. */
+    /** Adds the metrics of the JVM to the scraped ones. */
     public static void register(PrometheusMeters meters) {
         meters.beforeScrape(new JvmMeters(meters)::update);
     }

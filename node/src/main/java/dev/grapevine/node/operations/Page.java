@@ -11,7 +11,7 @@ public interface Page {
      */
     Reply answer(String method, byte[] body);
 
-    /** The same page for those who read it only. */
+    /** The same page, for requests that only read. */
     default Page readOnly() {
         return (method, body) ->
                 method.equals("GET") ? answer(method, body) : Reply.json(405, "error", "only GET is allowed here");

@@ -48,7 +48,7 @@ public final class Pages {
                                 .readOnly());
     }
 
-    /** Adds a page for everybody, in place of the one that was there. */
+    /** Adds a page that needs no client certificate, in place of the page that had this path. */
     public Pages add(String path, Page page) {
         byPath.put(path, new Entry(page, false));
         return this;

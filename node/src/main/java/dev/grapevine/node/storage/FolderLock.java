@@ -51,7 +51,7 @@ public final class FolderLock implements AutoCloseable {
                         throw new IOException("another process uses " + folder
                                 + "; stop it, or give this node a folder of its own (a peer's is peer.fileSystemPath)");
                     }
-                    // The other process ends without telling anybody.
+                    // The other process gives no signal when it ends.
                     LockSupport.parkNanos(LOOK.toNanos());
                     if (Thread.interrupted()) {
                         throw new InterruptedException();

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call to something outside the loop that answers later: a ledger, a network, a pool of threads. What it throws is an answer too, and
- * there is exactly one, so that nobody waits for ever or hears two.
+ * A call to something outside the loop that answers later: a ledger, a network, a pool of threads. An exception is an answer too, and
+ * there is exactly one answer, so that no caller waits for ever or hears two.
  */
 public final class Call<T> {
     private @Nullable BiConsumer<@Nullable T, @Nullable Throwable> done;

@@ -11,7 +11,7 @@ public final class WorkerQueue extends LinkedBlockingDeque<Runnable> {
     @Serial
     private static final long serialVersionUID = 1;
 
-    /** A task that somebody waits for with little patience. */
+    /** A task whose caller has little patience. */
     interface Urgent extends Runnable {}
 
     @Override
