@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.form.Invocation;
-import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.state.Space;
@@ -14,33 +13,22 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The private data that the transactions of a block have written, as far as the block tells. That of invalid ones is kept, too; a repeated
- * transaction has none of its own, since the first one has it.
+ * The private data that the transactions of a block have written, as far as the block tells. Sets of invalid transactions count too; a repeated
+ * transaction has no sets of its own.
  */
 final class PrivateSets {
-    private final List<Found> found = new ArrayList<>();
-
-    private record Found(int transaction, ByteString id, boolean valid, KeyAccess hashes) {}
+    private final List<HashedSet> found = new ArrayList<>();
 
     void add(int transaction, ByteString id, TxValidationCode code, Invocation invocation) {
-        if (code == TxValidationCode.DUPLICATE_TXID) {
-            return;
+        if (code != TxValidationCode.DUPLICATE_TXID) {
+            found.addAll(HashedSet.of(transaction, id, code == TxValidationCode.VALID, invocation));
         }
-        invocation.changes().namespaces().stream()
-                .flatMap(namespace -> namespace.collections().stream())
-                .filter(access -> access.isWriting() && !access.space().isPublic())
-                .forEach(access -> found.add(new Found(transaction, id, code == TxValidationCode.VALID, access)));
     }
 
     /** @param definitions of the state before the block */
     List<HashedSet> list(Definitions definitions) {
         return found.stream()
-                .map(set -> new HashedSet(
-                        set.transaction(),
-                        set.id(),
-                        set.hashes(),
-                        set.valid(),
-                        definition(definitions, set.hashes().space())))
+                .map(set -> set.definedBy(definition(definitions, set.hashes().space())))
                 .toList();
     }
 

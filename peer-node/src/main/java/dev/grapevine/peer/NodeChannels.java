@@ -19,6 +19,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
@@ -303,6 +304,25 @@ final class NodeChannels implements ChannelAdministration {
     @Override
     public Optional<CatchUpProgress> catchUp(ChannelId channel) {
         return calls.await(() -> node.channel(channel).flatMap(JoinedChannel::catchUp));
+    }
+
+    @Override
+    public Optional<MissingPrivateData> missingPrivateData(ChannelId channel, boolean reconcile, int limit) {
+        return calls.await(() -> node.privateData(channel).map(exchange -> {
+                    CompletableFuture<MissingPrivateData> listed = new CompletableFuture<>();
+                    if (reconcile) {
+                        exchange.reconcile();
+                    }
+                    exchange.list(limit, (missing, failure) -> {
+                        if (missing == null) {
+                            listed.completeExceptionally(failure);
+                        } else {
+                            listed.complete(missing);
+                        }
+                    });
+                    return listed;
+                }))
+                .map(CompletableFuture::join);
     }
 
     /** The reasons why channels do not run as they should. Takes some signature checks. */

@@ -116,7 +116,8 @@ final class PeerParts implements NodeParts {
                 resources.workers(),
                 new PrivateDataSettings(
                         options.node().identity().mspId(),
-                        options.settings().privateData().transientstoreMaxBlockRetention()));
+                        options.settings().privateData().transientstoreMaxBlockRetention(),
+                        options.settings().privateData().purgedKeyAuditLogging()));
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.grapevine.peer.config.ChaincodeSettings;
 import dev.grapevine.peer.config.GatewaySettings;
 import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.ChannelAccess;
@@ -28,6 +29,7 @@ import dev.grapevine.services.admin.AdminService;
 import dev.grapevine.services.admin.SnapshotService;
 import dev.grapevine.services.deliver.BlockEventService;
 import dev.grapevine.services.deliver.DeliverService;
+import dev.grapevine.services.deliver.PrivateDataResponses;
 import dev.grapevine.services.discovery.DiscoveryService;
 import dev.grapevine.services.endorser.ChaincodeHost;
 import dev.grapevine.services.endorser.EndorserService;
@@ -137,6 +139,12 @@ record PeerServices(
         return new BlockEventService(
                 name -> channels.find(name).map(channel -> channel.forReadersOf(ServedChannel.BLOCK_EVENTS)),
                 name -> channels.find(name).map(channel -> channel.forReadersOf("event/FilteredBlock")),
+                Optional.of(options.settings().privateData())
+                        .filter(PrivateDataConfig::enabled)
+                        .map(config -> new PrivateDataResponses(
+                                access.clock(),
+                                config.pullRetryThreshold(),
+                                config.deliverImplicitCollectionsToAllReaders())),
                 new DeliverService.Limits(access.clock(), options.services().authenticationTimeWindow(), boundToTls),
                 resources.services(),
                 ClientCertificates::current);

@@ -2,23 +2,35 @@ package dev.grapevine.privdata;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/** The other peers of a channel, as private data is passed on to them. Implemented over the channel layer; called on the loop. */
+/** The other peers of a channel, with which private data is exchanged. Implemented over the channel layer; called on the loop. */
 public interface ChannelMembers {
     /**
      * A peer that is alive and in the channel.
      *
      * @param identity the serialised msp.SerializedIdentity
-     * @param extended whether it speaks Grapevine's extensions; if not, it is a plain Fabric peer
+     * @param extended whether the peer speaks Grapevine's extensions; if not, it is a plain Fabric peer
+     * @param height number of blocks that the peer has announced
      */
-    record Member(RemotePeer peer, ByteString identity, boolean extended) {}
+    record Member(RemotePeer peer, ByteString identity, boolean extended, long height) {}
 
-    /** All of them, in an order that is the same in every run. */
+    /** All peers, in an order that is the same in every run. */
     List<Member> all();
+
+    /** Our own serialised identity. */
+    ByteString self();
+
+    /** The serialised identity of a peer, if it is known. */
+    Optional<ByteString> identity(PkiId peer);
+
+    /** Sends without blocking and without a promise. */
+    void send(SignedGossipMessage message, RemotePeer receiver);
 
     /**
      * Sends a message that is to be acknowledged.

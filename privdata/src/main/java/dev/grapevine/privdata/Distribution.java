@@ -34,9 +34,9 @@ public final class Distribution {
     /**
      * The writes of a transaction to one collection.
      *
-     * @param entitled the policy of those who may have them
-     * @param required so many other peers must have them, whichever those are
-     * @param maximum so many are given them
+     * @param entitled the policy of the peers that may have the set
+     * @param required how many other peers, whichever, must acknowledge the set
+     * @param maximum how many peers are sent the set
      */
     public record PrivateWrites(PrivatePayload set, Policy entitled, int required, int maximum) {
         /** Without the set. */
@@ -49,7 +49,7 @@ public final class Distribution {
     /**
      * Sends each set to as many members as its collection demands.
      *
-     * @param done told once all have been served, or why that has failed
+     * @param done told when all sets have enough copies, or why one has not
      */
     public void distribute(List<PrivateWrites> sets, Consumer<Optional<Rejection>> done) {
         distribute(sets, 0, done);
@@ -93,11 +93,11 @@ public final class Distribution {
             done.accept(Optional.empty());
             return;
         }
-        members.push(
-                context.message(writes.set()),
-                receivers,
-                PATIENCE,
-                copies -> done.accept(copies < writes.required() ? missing(writes, copies) : Optional.empty()));
+        long start = context.scheduler().nanoTime();
+        members.push(context.message(writes.set()), receivers, PATIENCE, copies -> {
+            context.scheduler().attempt(() -> context.observe("gossip_privdata_send_duration", start));
+            done.accept(copies < writes.required() ? missing(writes, copies) : Optional.empty());
+        });
     }
 
     private static Optional<Rejection> missing(PrivateWrites writes, int copies) {

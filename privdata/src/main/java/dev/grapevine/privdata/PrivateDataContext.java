@@ -27,7 +27,7 @@ public record PrivateDataContext(
         return crypto.satisfies(channel, identity, members);
     }
 
-    /** Counts what is not taken, and says so in the log. */
+    /** Counts private data that is not taken, and logs the reason. */
     void refuse(Object from, Rejection why) {
         count(why.reason());
         rejections.report(from, why);
@@ -38,12 +38,21 @@ public record PrivateDataContext(
                 .increment();
     }
 
-    /** The message in which a set is given to another peer. */
-    SignedGossipMessage message(PrivatePayload set) {
-        return SignedGossipMessage.unsigned(GossipMessage.newBuilder()
-                .setNonce(scheduler.random().nextLong())
+    void observe(String histogram, long since) {
+        meters.histogram(histogram, "channel", channel.name()).observe((scheduler.nanoTime() - since) / 1e9);
+    }
+
+    /** Begins a message about private data. */
+    GossipMessage.Builder message(long nonce) {
+        return GossipMessage.newBuilder()
+                .setNonce(nonce)
                 .setChannel(channel.bytes())
-                .setTag(GossipMessage.Tag.CHAN_ONLY)
+                .setTag(GossipMessage.Tag.CHAN_ONLY);
+    }
+
+    /** The message that pushes a set to another peer. */
+    SignedGossipMessage message(PrivatePayload set) {
+        return SignedGossipMessage.unsigned(message(scheduler.random().nextLong())
                 .setPrivateData(PrivateDataMessage.newBuilder().setPayload(set))
                 .build());
     }

@@ -9,8 +9,8 @@ import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the sets that endorsers push. An endorser waits for the one answer to each and counts those without an error as copies, so that comes when
- * the set is durable.
+ * Takes the sets that endorsers push. An endorser counts each acknowledgement without an error as a copy, so the acknowledgement
+ * waits until the set is durable.
  */
 final class PushIntake {
     private final PrivateDataContext context;

@@ -10,13 +10,12 @@ import java.util.List;
 import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 
 /**
- * Passes a set on that expires soon. A Go peer never asks for such a one, so if the endorser has chosen us to keep the only copy, the Go peers that
- * it could have chosen would never have it.
+ * Passes on sets that expire soon. A Go peer never asks for such a set, so if the endorser has pushed the only copy to us, no Go peer would
+ * ever have it.
  */
 final class Relay {
     /**
-     * Go peers ask for nothing that some other peer will have removed in ten blocks (btlPullMargin). One that is behind the others gives up that
-     * much sooner.
+     * Go peers ask for no set that some other peer will have removed in ten blocks (btlPullMargin), and a peer that is behind gives up sooner.
      */
     private static final long SOON_BLOCKS = 100;
 
@@ -35,8 +34,8 @@ final class Relay {
     /**
      * Passes a set on if need be.
      *
-     * @param endorser who has it, and has pushed it
-     * @param done run when the others have it or have had their time
+     * @param endorser the peer that has pushed the set
+     * @param done run when the receivers have acknowledged, or the time is over
      */
     void pass(PrivatePayload set, Kept kept, PkiId endorser, Runnable done) {
         boolean expiresSoon = kept.blocksToLive() != 0 && Long.compareUnsigned(kept.blocksToLive(), SOON_BLOCKS) <= 0;

@@ -1,23 +1,20 @@
 package dev.grapevine.privdata;
 
 import dev.grapevine.comm.ReceivedMessage;
-import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RequestQueue;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.time.Call;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.PvtDataElement;
 import org.hyperledger.fabric.protos.gossip.RemotePvtDataResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers peers that ask for private data: with what is here and they may have, possibly nothing, and always once. */
+/** Answers each request for private data once, with the sets that are here and that the requester may have: possibly none. */
 final class Responder {
-    /** Half of a link's lane for what is large. What does not fit is asked for again. */
+    /** Half of a link's bulk lane. The requester asks again for sets that do not fit. */
     private static final long MAX_BYTES = 32L << 20;
 
     private static final int MAX_WAITING = 200;
@@ -26,7 +23,6 @@ final class Responder {
     private final PrivateDataContext context;
     private final PrivateLedger ledger;
     private final RequestQueue<ReceivedMessage> queue;
-    private final Meters.Histogram duration;
 
     Responder(PrivateDataContext context, PrivateLedger ledger) {
         this.context = context;
@@ -35,11 +31,6 @@ final class Responder {
                 MAX_WAITING,
                 this::serve,
                 context.meters().counter("gossip_dropped", "reason", "private-data-request-superseded"));
-        this.duration = context.meters()
-                .histogram(
-                        "gossip_privdata_retrieve_duration",
-                        "channel",
-                        context.channel().name());
     }
 
     void answer(ReceivedMessage request) {
@@ -61,7 +52,7 @@ final class Responder {
                         MAX_BYTES,
                         answer),
                 (elements, failure) -> {
-                    duration.observe((context.scheduler().nanoTime() - start) / (double) TimeUnit.SECONDS.toNanos(1));
+                    context.observe("gossip_privdata_retrieve_duration", start);
                     respond(request, elements, failure);
                     done.run();
                 });
@@ -76,12 +67,10 @@ final class Responder {
                     request.sender(),
                     failure);
         }
-        request.respond(SignedGossipMessage.unsigned(GossipMessage.newBuilder()
-                .setNonce(request.message().message().getNonce())
-                .setChannel(context.channel().bytes())
-                .setTag(GossipMessage.Tag.CHAN_ONLY)
-                .setPrivateRes(
-                        RemotePvtDataResponse.newBuilder().addAllElements(elements == null ? List.of() : elements))
-                .build()));
+        request.respond(SignedGossipMessage.unsigned(
+                context.message(request.message().message().getNonce())
+                        .setPrivateRes(RemotePvtDataResponse.newBuilder()
+                                .addAllElements(elements == null ? List.of() : elements))
+                        .build()));
     }
 }

@@ -1,8 +1,8 @@
 /**
- * Private data among the peers of a channel. {@link dev.grapevine.privdata.PrivateDataExchange} takes what endorsers push and gives it to those who
- * may have it; what is kept, and what collections are, the {@link dev.grapevine.privdata.PrivateLedger} knows.
+ * Private data among the peers of a channel. {@link dev.grapevine.privdata.PrivateDataExchange} takes pushed sets, fetches missing ones and serves other
+ * members; the {@link dev.grapevine.privdata.PrivateLedger} stores the sets and knows the collections.
  *
- * <p>Everything runs on the node's loop. Private data passes through as bytes; no text that is made here has any of it.
+ * <p>Everything runs on the node's loop. Private data passes through as bytes; no text made here holds a key or a value.
  */
 @NullMarked
 package dev.grapevine.privdata;

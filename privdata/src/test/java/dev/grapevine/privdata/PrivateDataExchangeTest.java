@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -32,6 +33,7 @@ import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.hyperledger.fabric.protos.gossip.PvtDataElement;
 import org.hyperledger.fabric.protos.gossip.RemotePvtDataRequest;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a peer of Org1 answers others about private data. */
@@ -74,17 +76,22 @@ class PrivateDataExchangeTest {
                     new ModelledCrypto(ORG1).join(CHANNEL, ORG1, ORG2, ORG3),
                     meters,
                     new RejectionLog(loop, meters)),
+            PrivateDataConfig.defaults(),
             disk,
             channel);
 
     /** Takes a millisecond for everything, and says what a test wants. */
-    private final class Disk implements PrivateLedger {
+    private final class Disk extends ModelLedger {
         final List<PrivatePayload> kept = new ArrayList<>();
 
         @Nullable
         Verdict<Kept> verdict = Verdict.accepted(new Kept(true, ORG1_AND_ORG2, 0, 1));
 
         List<PvtDataElement> found = List.of();
+
+        Disk() {
+            super(new ModelChain(), ORG1, PrivateDataExchangeTest.this.loop);
+        }
 
         @Override
         public void keep(
@@ -118,13 +125,28 @@ class PrivateDataExchangeTest {
 
         Channel with(MspId organisation, String name, boolean extended) {
             SigningIdentity identity = ModelledCrypto.identity(organisation, name);
-            members.add(new Member(new RemotePeer(name, identity.pkiId()), identity.serialized(), extended));
+            members.add(new Member(new RemotePeer(name, identity.pkiId()), identity.serialized(), extended, 1));
             return this;
         }
 
         @Override
         public List<Member> all() {
             return members;
+        }
+
+        @Override
+        public ByteString self() {
+            return ModelledCrypto.identity(ORG1, "us").serialized();
+        }
+
+        @Override
+        public Optional<ByteString> identity(PkiId peer) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void send(SignedGossipMessage message, RemotePeer receiver) {
+            messages.add(message.message());
         }
 
         @Override
@@ -155,12 +177,14 @@ class PrivateDataExchangeTest {
     }
 
     @Test
+    @Tag("case-1")
     void aPushIsAcknowledgedOnceItIsStored() {
         assertThat(push(SET).acknowledgements).containsExactly("");
         assertThat(disk.kept).containsExactly(SET);
     }
 
     @Test
+    @Tag("case-4")
     void aPushWithoutASetGetsNoAnswer() {
         assertThat(push(PrivatePayload.getDefaultInstance()).acknowledgements).isEmpty();
         assertThat(receive(message().setPrivateData(PrivateDataMessage.getDefaultInstance()), endorser)
@@ -172,6 +196,8 @@ class PrivateDataExchangeTest {
     }
 
     @Test
+    @Tag("case-5")
+    @Tag("case-10")
     void whatIsNotStoredIsRefusedOnce() {
         assertThat(push(SET.toBuilder().clearTxId().build()).acknowledgements)
                 .singleElement()

@@ -7,6 +7,7 @@ import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
 /** A message that has come, and how it was answered. */
@@ -14,6 +15,7 @@ final class Received implements ReceivedMessage {
     final List<String> acknowledgements = new ArrayList<>();
     final List<GossipMessage> answers = new ArrayList<>();
     int held;
+    Consumer<GossipMessage> onAnswer = answer -> {};
     private final GossipMessage message;
     private final SigningIdentity sender;
 
@@ -36,6 +38,7 @@ final class Received implements ReceivedMessage {
     @Override
     public void respond(SignedGossipMessage answer) {
         answers.add(answer.message());
+        onAnswer.accept(answer.message());
     }
 
     @Override

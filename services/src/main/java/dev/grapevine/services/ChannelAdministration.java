@@ -2,6 +2,7 @@ package dev.grapevine.services;
 
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.state.CatchUpProgress;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -18,6 +19,14 @@ public interface ChannelAdministration {
 
     /** How far catching up has come in a channel; waits for the node's loop. Empty unless this peer is far behind the others. */
     Optional<CatchUpProgress> catchUp(ChannelId channel);
+
+    /**
+     * The private data that a channel lacks; waits for the node's loop and the disk. Empty if private data is switched off.
+     *
+     * @param reconcile whether to ask other peers for all of it again now
+     * @param limit most sets that are listed one by one
+     */
+    Optional<MissingPrivateData> missingPrivateData(ChannelId channel, boolean reconcile, int limit);
 
     /** Joins a channel by its configuration block; waits until the channel is open or refused. */
     Verdict<ChannelId> join(Block configBlock);

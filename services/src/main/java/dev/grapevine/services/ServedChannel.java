@@ -6,9 +6,11 @@ import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.chain.Chain;
+import dev.grapevine.ledger.chain.ChannelPrivateData;
 import dev.grapevine.ledger.chain.ChannelState;
 import dev.grapevine.ledger.chain.RocksLedger;
 import dev.grapevine.ledger.simulator.LedgerMoment;
@@ -106,6 +108,11 @@ public final class ServedChannel implements EndorsingChannel {
         return access.checkChannel(id(), resource, caller);
     }
 
+    /** Whether a caller, whose signature has been checked, satisfies the member policy of a collection. */
+    public boolean satisfies(SignedData caller, Policy members) {
+        return trust.satisfies(id(), caller.identity(), members);
+    }
+
     /** The chain for a stream whose client needs the right to a resource. */
     public DeliverChain forReadersOf(String resource) {
         return new DeliverChain() {
@@ -134,6 +141,16 @@ public final class ServedChannel implements EndorsingChannel {
             @Override
             public Runnable onChange(Runnable listener) {
                 return ledger.onChange(listener);
+            }
+
+            @Override
+            public Optional<ChannelPrivateData> privateData() {
+                return ledger.privateData();
+            }
+
+            @Override
+            public boolean satisfies(SignedData client, Policy members) {
+                return ServedChannel.this.satisfies(client, members);
             }
 
             @Override

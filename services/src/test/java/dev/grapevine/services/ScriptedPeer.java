@@ -12,6 +12,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.endorser.ApplicationChaincodes;
 import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
@@ -102,6 +103,11 @@ public final class ScriptedPeer implements ChannelAdministration, AccessControl,
         return snapshot.endsWith("damaged")
                 ? CompletableFuture.completedFuture(Verdict.rejected("bad-snapshot", "it is damaged"))
                 : CompletableFuture.completedFuture(Verdict.accepted(new ChannelId("snapshot")));
+    }
+
+    @Override
+    public Optional<MissingPrivateData> missingPrivateData(ChannelId id, boolean reconcile, int limit) {
+        return Optional.empty();
     }
 
     @Override

@@ -10,7 +10,8 @@ import org.hyperledger.fabric.protos.gossip.Payload;
  * Takes in the answers to our state requests (fabric-protocol.md 10.5).
  *
  * <p>An answer counts only if we asked this very peer, and only for the blocks we asked for, without a hole; it may be shorter than
- * asked, and a Go peer that has joined with a snapshot leaves out those before its first. Blocks that came another way meanwhile are not verified again. {@code Payload.private_data} is never looked at: nothing vouches for it.
+ * asked, and a Go peer that has joined with a snapshot leaves out those before its first. Blocks that came another way meanwhile are not verified again.
+ * Private data is passed on only with a block that has been verified, whose hashes then vouch for it.
  */
 final class StateResponses {
     /** Blocks in an answer that took about one round trip. */
@@ -19,15 +20,23 @@ final class StateResponses {
     private final StateContext context;
     private final RangeTable table;
     private final BlockPipeline blocks;
+    private final BlockAttachments attachments;
     private final BlockSize size;
     private final PushDelay delay;
     private final Runnable onProgress;
     private long bytesInVerification;
 
     /** @param onProgress told when an answer has been dealt with and there is room for new requests */
-    StateResponses(BlockPipeline blocks, RangeTable table, BlockSize size, PushDelay delay, Runnable onProgress) {
+    StateResponses(
+            BlockPipeline blocks,
+            BlockAttachments attachments,
+            RangeTable table,
+            BlockSize size,
+            PushDelay delay,
+            Runnable onProgress) {
         this.context = blocks.context;
         this.blocks = blocks;
+        this.attachments = attachments;
         this.table = table;
         this.size = size;
         this.delay = delay;
@@ -141,7 +150,7 @@ final class StateResponses {
                 context.scheduler().execute(this::closeOne);
             };
             blocks.verify(BlockSource.STATE_TRANSFER, payload.getSeqNum(), payload.getData(), whenHeld, verdict -> {
-                context.scheduler().attempt(() -> take(verdict));
+                context.scheduler().attempt(() -> take(verdict, payload));
                 if (!held[0]) {
                     closeOne();
                 } else if (!(verdict instanceof BlockVerdict.Verified)) {
@@ -150,8 +159,13 @@ final class StateResponses {
             });
         }
 
-        private void take(BlockVerdict verdict) {
+        private void take(BlockVerdict verdict, Payload payload) {
             if (verdict instanceof BlockVerdict.Verified verified) {
+                if (payload.getPrivateDataCount() > 0) {
+                    context.scheduler()
+                            .attempt(() -> attachments.received(
+                                    source.peer(), verified.block(), payload.getPrivateDataList()));
+                }
                 blocks.addTransferred(verified.block());
             } else if (verdict instanceof BlockVerdict.Refused refused) {
                 refused(refused);

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers state requests from the ledger (fabric-protocol.md 10.6), always, whether or not we make any ourselves and even when the
- * channel has halted. Blocks are served as they are stored, without private data.
+ * channel has halted. Blocks are served as they are stored, with the private data that the requester may have and that fits.
  */
 final class StateServer {
     /** Half of Fabric's largest message, so that a response always passes. A single larger block goes alone. */
@@ -36,12 +36,14 @@ final class StateServer {
     private final StateContext context;
     private final StateConfig config;
     private final Ledger ledger;
+    private final BlockAttachments attachments;
     private final RequestQueue<Waiting> queue;
 
-    StateServer(StateContext context, StateConfig config, Ledger ledger) {
+    StateServer(StateContext context, StateConfig config, Ledger ledger, BlockAttachments attachments) {
         this.context = context;
         this.config = config;
         this.ledger = ledger;
+        this.attachments = attachments;
         this.queue = new RequestQueue<>(
                 config.channelSize(),
                 this::read,
@@ -75,7 +77,7 @@ final class StateServer {
     private void read(Waiting next, Runnable done) {
         long first = next.request().getStartSeqNum();
         if (Long.compareUnsigned(first, ledger.height()) >= 0) {
-            finish(next, List.of(), null, done);
+            respond(next, List.of(), List.of(), done);
             return;
         }
         long top = ledger.height() - 1;
@@ -83,31 +85,48 @@ final class StateServer {
                 ? next.request().getEndSeqNum()
                 : top;
         boolean isLong = next.request().getEndSeqNum() - first > config.batchSize();
-        // An answer takes memory as the blocks of one more channel would.
-        long most = isLong
-                ? LONG_RESPONSE_BYTES
-                : Math.min(MAX_RESPONSE_BYTES, context.waiting().limit(0));
+        long most = isLong ? LONG_RESPONSE_BYTES : room();
         Call.<List<ByteString>>make(
                 context.scheduler()::execute,
                 answer -> ledger.read(first, last, most, answer),
                 (blocks, failure) -> finish(next, blocks, failure, done));
     }
 
+    /** An answer takes memory as the blocks of one more channel would. */
+    private long room() {
+        return Math.min(MAX_RESPONSE_BYTES, context.waiting().limit(0));
+    }
+
     private void finish(Waiting asked, @Nullable List<ByteString> blocks, @Nullable Throwable failure, Runnable done) {
         if (failure != null || blocks == null) {
             log.warn("channel {}: blocks asked for by {} cannot be read", context.channel(), asked.peer(), failure);
-        } else {
-            context.scheduler().attempt(() -> asked.respond().accept(response(asked, blocks)));
+            done.run();
+            return;
         }
+        long left = room() - blocks.stream().mapToLong(ByteString::size).sum();
+        Call.<List<List<ByteString>>>make(
+                context.scheduler()::execute,
+                answer -> attachments.read(
+                        asked.peer(),
+                        asked.request().getStartSeqNum(),
+                        blocks.size(),
+                        left,
+                        fields -> answer.accept(fields, null)),
+                (fields, fault) -> respond(asked, blocks, fields == null ? List.of() : fields, done));
+    }
+
+    private void respond(Waiting asked, List<ByteString> blocks, List<List<ByteString>> attached, Runnable done) {
+        context.scheduler().attempt(() -> asked.respond().accept(response(asked, blocks, attached)));
         done.run();
     }
 
-    private SignedGossipMessage response(Waiting done, List<ByteString> blocks) {
+    private SignedGossipMessage response(Waiting done, List<ByteString> blocks, List<List<ByteString>> attached) {
         RemoteStateResponse.Builder response = RemoteStateResponse.newBuilder();
-        long number = done.request().getStartSeqNum();
-        for (ByteString block : blocks) {
-            response.addPayloads(Payload.newBuilder().setSeqNum(number).setData(block));
-            number++;
+        for (int index = 0; index < blocks.size(); index++) {
+            response.addPayloads(Payload.newBuilder()
+                    .setSeqNum(done.request().getStartSeqNum() + index)
+                    .setData(blocks.get(index))
+                    .addAllPrivateData(index < attached.size() ? attached.get(index) : List.of()));
         }
         return SignedGossipMessage.unsigned(GossipMessage.newBuilder()
                 .setNonce(done.nonce())

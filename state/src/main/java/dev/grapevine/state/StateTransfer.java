@@ -25,7 +25,8 @@ public final class StateTransfer {
      * @param dependsOnOthers whether another peer may be the one that pulls from the orderers (leader election is on, or this
      *     peer is no static leader); for the warning to stragglers only
      */
-    public StateTransfer(BlockPipeline blocks, ChannelPeers peers, boolean dependsOnOthers) {
+    public StateTransfer(
+            BlockPipeline blocks, ChannelPeers peers, BlockAttachments attachments, boolean dependsOnOthers) {
         this.context = blocks.context;
         this.blocks = blocks;
         StateConfig config = blocks.config;
@@ -38,8 +39,8 @@ public final class StateTransfer {
         this.repair = new GapRepair(
                 context.scheduler(), config, blocks.buffer, sources, catchUp, blocks.lane, delay, blocks.halt);
         this.report = new CatchUpReport(context, blocks.ledger::height, repair::knownEnd);
-        this.responses = new StateResponses(blocks, table, size, delay, repair::answered);
-        this.server = new StateServer(context, config, blocks.ledger);
+        this.responses = new StateResponses(blocks, attachments, table, size, delay, repair::answered);
+        this.server = new StateServer(context, config, blocks.ledger, attachments);
         this.antiEntropy = new AntiEntropy(context.scheduler(), config, blocks::resume, repair::roundNow);
         StragglerWarning straggler = new StragglerWarning(context.channel(), config.enabled(), dependsOnOthers);
         blocks.onVerified((source, block) -> {

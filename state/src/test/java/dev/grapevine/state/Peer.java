@@ -14,14 +14,17 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** A peer of the test network: the production state over a ledger in memory, honest unless told otherwise. */
-final class Peer implements ChannelPeers, ConfigurationGate {
+final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
     final VirtualTime.Node node;
     final PkiId id;
     final ModelledCrypto trust = Chain.trust();
@@ -48,6 +51,9 @@ final class Peer implements ChannelPeers, ConfigurationGate {
     Rejection refusedConfiguration;
 
     UnaryOperator<SignedGossipMessage> answers = answer -> answer;
+
+    /** The private data of blocks, by their numbers. */
+    final Map<Long, List<ByteString>> privateData = new HashMap<>();
 
     private final Network network;
 
@@ -77,7 +83,7 @@ final class Peer implements ChannelPeers, ConfigurationGate {
                 numbers,
                 new RejectionLog(node, numbers));
         this.pipeline = new BlockPipeline(context, config, ledger, this);
-        this.state = new StateTransfer(pipeline, this, true);
+        this.state = new StateTransfer(pipeline, this, this, true);
         pipeline.onCommit(block -> {
             committed.add(block.number());
             announce();
@@ -137,6 +143,18 @@ final class Peer implements ChannelPeers, ConfigurationGate {
             pipeline.configurationApplied();
             done.accept(Optional.ofNullable(refusedConfiguration));
         });
+    }
+
+    @Override
+    public void read(PkiId peer, long from, int count, long maxBytes, Consumer<List<List<ByteString>>> done) {
+        done.accept(LongStream.range(from, from + count)
+                .mapToObj(number -> privateData.getOrDefault(number, List.of()))
+                .toList());
+    }
+
+    @Override
+    public void received(PkiId peer, VerifiedBlock block, List<ByteString> attached) {
+        privateData.put(block.number(), attached);
     }
 
     List<ByteString> blocks() {

@@ -12,6 +12,8 @@ import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.LeaveChannel;
 import dev.grapevine.proto.admin.MemberUse;
 import dev.grapevine.proto.admin.MemberWord;
+import dev.grapevine.proto.admin.MissingPrivateData;
+import dev.grapevine.proto.admin.PrivateDataUse;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SignedAdminRequest;
@@ -57,6 +59,20 @@ public record AdminClient(Connection connection) {
         AdminRequest.Builder question = AdminRequest.newBuilder()
                 .setChannelStatus(ChannelStatus.newBuilder().setChannel(channel));
         return ifTold(() -> stub().channelStatus(signed(question)), onRefusal);
+    }
+
+    /**
+     * The private data that the node lacks in a channel.
+     *
+     * @param reconcile whether the node is to ask other peers for all of it again now
+     * @param limit most sets that are listed one by one
+     */
+    public MissingPrivateData privateData(String channel, boolean reconcile, int limit) {
+        return connection.call(() -> stub().usePrivateData(signed(AdminRequest.newBuilder()
+                .setPrivateDataUse(PrivateDataUse.newBuilder()
+                        .setChannel(channel)
+                        .setReconcile(reconcile)
+                        .setLimit(limit)))));
     }
 
     /** The members that the node knows, itself first; none if it is a plain Fabric peer, or the caller no administrator. */

@@ -12,6 +12,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Questions about the keys of one chaincode, which only Grapevine nodes answer. */
 public final class StateClient {
@@ -29,7 +30,12 @@ public final class StateClient {
 
     /** A key as it is now; empty if there is none. */
     public Optional<KeyState> get(String key) {
-        return range(key, key + BEHIND).stream().findFirst();
+        return range(null, key, key + BEHIND).stream().findFirst();
+    }
+
+    /** A key of a collection as it is now; empty if there is none. The node refuses if it lacks the value. */
+    public Optional<KeyState> getPrivate(String collection, String key) {
+        return keys("GetPrivateDataEntry", collection, key).stream().findFirst();
     }
 
     /** The newest changes of a key, the newest first. */
@@ -40,13 +46,13 @@ public final class StateClient {
 
     /**
      * All keys from one up to and without another, asked for as they are read.
-     *
+     * @param collection null for the public keys
      * @param start empty for the first of all
      * @param end empty for the last
      */
-    public Iterator<KeyState> list(String start, String end) {
+    public Iterator<KeyState> list(@Nullable String collection, String start, String end) {
         return new Iterator<>() {
-            private final Queue<KeyState> found = new ArrayDeque<>(range(start, end));
+            private final Queue<KeyState> found = new ArrayDeque<>(range(collection, start, end));
 
             @Override
             public boolean hasNext() {
@@ -60,16 +66,21 @@ public final class StateClient {
                     throw new NoSuchElementException();
                 }
                 if (found.isEmpty()) {
-                    found.addAll(range(next.getKey() + BEHIND, end));
+                    found.addAll(range(collection, next.getKey() + BEHIND, end));
                 }
                 return next;
             }
         };
     }
 
-    private List<KeyState> range(String start, String end) {
-        return PeerClient.parse(ask("GetStateByRange", start, end), KeyStates.parser())
-                .getKeysList();
+    private List<KeyState> range(@Nullable String collection, String start, String end) {
+        return collection == null
+                ? keys("GetStateByRange", start, end)
+                : keys("GetPrivateDataByRange", collection, start, end);
+    }
+
+    private List<KeyState> keys(String function, String... arguments) {
+        return PeerClient.parse(ask(function, arguments), KeyStates.parser()).getKeysList();
     }
 
     private ByteString ask(String function, String... arguments) {

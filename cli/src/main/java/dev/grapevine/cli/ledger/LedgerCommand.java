@@ -10,8 +10,10 @@ import dev.grapevine.proto.state.KeyState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that work on ledgers. Values are shown as text if they are printable, else in hexadecimal. */
@@ -19,8 +21,16 @@ import picocli.CommandLine.Parameters;
         name = "ledger",
         description = "Read, compare and validate ledgers.",
         mixinStandardHelpOptions = true,
-        subcommands = {CompareCommand.class, RebuildCommand.class, ReplayCommand.class})
+        subcommands = {
+            CompareCommand.class,
+            MissingCommand.class,
+            RebuildCommand.class,
+            ReconcileCommand.class,
+            ReplayCommand.class
+        })
 public final class LedgerCommand {
+    private static final String COLLECTION = "Read the private data of this collection; only for its members.";
+
     @Command(
             name = "get",
             description = {
@@ -30,12 +40,13 @@ public final class LedgerCommand {
             mixinStandardHelpOptions = true)
     int get(
             @Mixin ChaincodeOptions chaincode,
+            @Option(names = "--collection", paramLabel = "NAME", description = COLLECTION) @Nullable String collection,
             @Parameters(paramLabel = "KEY", arity = "1..*", converter = KeyText.class, description = "The keys.")
                     List<String> keys) {
         return chaincode.ask(state -> {
             int exitCode = 0;
             for (String key : keys) {
-                Optional<KeyState> found = state.get(key);
+                Optional<KeyState> found = collection == null ? state.get(key) : state.getPrivate(collection, key);
                 if (found.isPresent()) {
                     print(chaincode, found.get(), "");
                 } else {
@@ -54,6 +65,7 @@ public final class LedgerCommand {
             mixinStandardHelpOptions = true)
     void list(
             @Mixin ChaincodeOptions chaincode,
+            @Option(names = "--collection", paramLabel = "NAME", description = COLLECTION) @Nullable String collection,
             @Parameters(
                             index = "0",
                             arity = "0..1",
@@ -70,8 +82,8 @@ public final class LedgerCommand {
                             converter = KeyText.class,
                             description = "The key before which to stop; without it, none.")
                     String end) {
-        chaincode.tell(state ->
-                state.list(start, end).forEachRemaining(key -> print(chaincode, key, KeyText.of(key.getKey()) + "\t")));
+        chaincode.tell(state -> state.list(collection, start, end)
+                .forEachRemaining(key -> print(chaincode, key, KeyText.of(key.getKey()) + "\t")));
     }
 
     private static void print(ChaincodeOptions chaincode, KeyState key, String before) {
@@ -121,7 +133,7 @@ public final class LedgerCommand {
         return value.isValidUtf8() ? value.toStringUtf8() : Hex.of(value);
     }
 
-    private static ObjectNode putValue(ObjectNode json, ByteString value) {
+    static ObjectNode putValue(ObjectNode json, ByteString value) {
         return json.put(value.isValidUtf8() ? "value" : "value_hex", text(value));
     }
 }

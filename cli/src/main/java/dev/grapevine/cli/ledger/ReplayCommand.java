@@ -8,6 +8,7 @@ import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.Replay;
+import dev.grapevine.ledger.chain.ReplayedPrivateData;
 import dev.grapevine.ledger.chain.RocksStateStore;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,8 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true)
 final class ReplayCommand implements Callable<Integer> {
+    private static final ChannelId REPLAYED = new ChannelId("replayed");
+
     @Spec
     private CommandSpec spec;
 
@@ -63,6 +67,13 @@ final class ReplayCommand implements Callable<Integer> {
             description = "The state database of the channel's peers (leveldb): those with CouchDB refuse some writes.")
     private StateDatabase database = StateDatabase.LEVELDB;
 
+    @Option(
+            names = "--private-data",
+            paramLabel = "FILE",
+            description =
+                    "Apply private data too: a line of JSON for each transaction, with block, transaction and data (rwset.TxPvtReadWriteSet in base64). With --json each block then lists its changes of private values.")
+    private @Nullable Path privateData;
+
     @Option(names = "--json", description = "Print a line of JSON for each block: number, codes, commit_hash.")
     private boolean json;
 
@@ -74,13 +85,10 @@ final class ReplayCommand implements Callable<Integer> {
         if (snapshot != null && database == StateDatabase.COUCHDB) {
             throw new WrongUsage("--snapshot writes what peers with LevelDB write; it does not go with couchdb");
         }
-        try (BlockFiles files = new BlockFiles(blocks);
-                RocksStateStore store = RocksStateStore.temporary(new ChannelId("replayed"))) {
-            Replay replay = new Replay(store, database, SignatureProvider.fastest(), ForkJoinPool.commonPool());
-            replay.run(files, this::tell);
-            String hash = snapshot == null ? "" : "\nsnapshot " + replay.snapshot(snapshot);
+        try (BlockFiles files = new BlockFiles(blocks)) {
+            String summary = privateData == null ? replay(files) : replay(files, new PrivateDataFile(privateData));
             if (!json) {
-                spec.commandLine().getOut().println(summary(store.savepoint()) + hash);
+                spec.commandLine().getOut().println(summary);
             }
         } catch (UndecidableException e) {
             throw new CommandFailure(String.valueOf(e.getMessage()));
@@ -90,14 +98,64 @@ final class ReplayCommand implements Callable<Integer> {
         return differences == 0 ? 0 : 1;
     }
 
-    private void tell(ValidatedBlock block) {
+    private String replay(BlockFiles files) throws IOException {
+        try (RocksStateStore store = RocksStateStore.temporary(REPLAYED)) {
+            Replay replay = replayInto(store);
+            replay.run(files, block -> tell(block, () -> line(block)));
+            return summary(store.savepoint()) + snapshot(replay);
+        }
+    }
+
+    private String replay(BlockFiles files, PrivateDataFile sets) throws IOException {
+        try (ReplayedPrivateData state = new ReplayedPrivateData(REPLAYED)) {
+            Replay replay = replayInto(state.store());
+            replay.run(files, block -> {
+                sets.apply(block, replay.config(), state);
+                tell(block, () -> line(block).set("private_data", changes(state.changes(block))));
+            });
+            differences += sets.unmatched().size();
+            sets.unmatched()
+                    .forEach(set -> spec.commandLine()
+                            .getErr()
+                            .println("transaction " + set.place() + ": the private data for collection "
+                                    + set.collection().collection().toStringUtf8() + " does not match its hashes"));
+            return summary(state.store().savepoint()) + "\n" + state.missing() + " sets of private data missing"
+                    + snapshot(replay);
+        }
+    }
+
+    private Replay replayInto(RocksStateStore store) {
+        return new Replay(store, database, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+    }
+
+    private String snapshot(Replay replay) throws IOException {
+        return snapshot == null ? "" : "\nsnapshot " + replay.snapshot(snapshot);
+    }
+
+    private static ArrayNode changes(List<ReplayedPrivateData.Change> changes) {
+        ArrayNode all = Json.object().arrayNode();
+        for (ReplayedPrivateData.Change change : changes) {
+            ObjectNode json = all.addObject()
+                    .put("chaincode", change.collection().namespace().toStringUtf8())
+                    .put("collection", change.collection().collection().toStringUtf8())
+                    .put("key_hash", Hex.of(change.keyHash()));
+            if (change.value().isEmpty()) {
+                json.put(change.exists() ? "missing" : "deleted", true);
+            } else {
+                LedgerCommand.putValue(json.put("key", change.key().toStringUtf8()), change.value());
+            }
+        }
+        return all;
+    }
+
+    private void tell(ValidatedBlock block, Supplier<ObjectNode> line) {
         List<String> found = ClaimedVerdict.of(block.block()).differences(block);
         differences += found.size();
         found.forEach(difference -> spec.commandLine().getErr().println("block " + block.number() + ": " + difference));
         block.codes()
                 .forEach(code -> counts.merge(TxValidationCode.forNumber(Byte.toUnsignedInt(code)), 1, Integer::sum));
         if (json) {
-            spec.commandLine().getOut().println(Json.line(line(block)));
+            spec.commandLine().getOut().println(Json.line(line.get()));
         }
     }
 

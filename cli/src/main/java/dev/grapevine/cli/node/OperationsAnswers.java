@@ -14,15 +14,17 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The answers of a running peer's operations endpoint: checks that fail, and how much it has refused or could not send. Empty if the endpoint is
+ * The answers of a running peer's operations endpoint: checks that fail, missing private data, and how much it has refused or could not send. Empty if the endpoint is
  * off, or speaks TLS, which may demand a client certificate.
  */
-record OperationsAnswers(String health, String metrics) {
+record OperationsAnswers(String health, String metrics, String network) {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final int MISSING_MINUTES = 10;
     private static final Pattern COUNTER =
             Pattern.compile("(gossip_rejected|gossip_comm_dropped)\\{reason=\"([^\"]*)\"} ([1-9]\\d*)");
 
@@ -32,7 +34,9 @@ record OperationsAnswers(String health, String metrics) {
         }
         String address = "http://" + Doctor.fromHere(settings.listenAddress().get());
         try {
-            return new OperationsAnswers(get(address + "/healthz"), get(address + "/metrics")).findings();
+            return new OperationsAnswers(
+                            get(address + "/healthz"), get(address + "/metrics"), get(address + "/network"))
+                    .findings();
         } catch (IOException e) {
             return List.of();
         } catch (InterruptedException e) {
@@ -56,9 +60,39 @@ record OperationsAnswers(String health, String metrics) {
                     "",
                     ""));
         }
+        for (JsonNode channel : new ObjectMapper().readTree(network).path("channels")) {
+            channel.path("missing_private_data")
+                    .forEach(collection ->
+                            missing(channel.path("name").asText(), collection).ifPresent(findings::add));
+        }
         counted("gossip_rejected", "this peer has refused, since it was started: ", findings);
         counted("gossip_comm_dropped", "this peer could not send, since it was started: ", findings);
         return findings;
+    }
+
+    /** This is no check of /healthz: a set that nobody has would take every peer of the collection out of service for good. */
+    private static Optional<Finding> missing(String channel, JsonNode collection) {
+        long minutes =
+                Duration.ofSeconds(collection.path("age_seconds").asLong()).toMinutes();
+        String oldest = collection.has("oldest_block")
+                ? "; for block " + collection.path("oldest_block").asText() + ": "
+                        + collection.path("asked").asText()
+                : "";
+        String what = "channel %s lacks private data of collection %s of %s: %d missing, the oldest for %d minutes%s"
+                .formatted(
+                        channel,
+                        collection.path("collection").asText(),
+                        collection.path("chaincode").asText(),
+                        collection.path("sets").asLong(),
+                        minutes,
+                        oldest);
+        return minutes < MISSING_MINUTES
+                ? Optional.empty()
+                : Optional.of(
+                        Finding.wrong(
+                                what,
+                                "",
+                                "Bring up a member's peer that has the data. 'grapevine ledger missing' lists the sets, 'grapevine ledger reconcile' asks again now."));
     }
 
     /** Leaves out harmless refusals, such as of the doctor's own calls: a peer refuses a caller that has the peer's identity. */

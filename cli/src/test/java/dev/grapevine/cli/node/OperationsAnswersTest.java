@@ -18,7 +18,7 @@ class OperationsAnswersTest {
                 gossip_rejected{reason="own-identity"} 4
                 gossip_comm_dropped{reason="unreachable"} 3
                 gossip_comm_messages_sent 7
-                """);
+                """, "");
 
         assertThat(answers.findings())
                 .extracting(Finding::level, Finding::what)
@@ -29,7 +29,24 @@ class OperationsAnswersTest {
     }
 
     @Test
+    void tellsOfPrivateDataThatHasBeenMissingForTenMinutes() throws IOException {
+        String network = """
+    {"channels":[{"name":"lab","missing_private_data":[
+    {"chaincode":"basic","collection":"fresh","sets":1,"age_seconds":599},
+    {"chaincode":"basic","collection":"ours","sets":3,"age_seconds":660,"oldest_block":7,"asked":"a:1: no data"}]}]}
+    """;
+
+        assertThat(new OperationsAnswers("{}", "", network).findings())
+                .extracting(Finding::level, Finding::what)
+                .containsExactly(
+                        tuple(
+                                Finding.Level.WRONG,
+                                "channel lab lacks private data of collection ours of basic: 3 missing, the oldest for 11 minutes; for block 7: a:1: no data"));
+    }
+
+    @Test
     void saysNothingOfAPeerThatIsWell() throws IOException {
-        assertThat(new OperationsAnswers("{\"status\":\"OK\"}", "").findings()).isEmpty();
+        assertThat(new OperationsAnswers("{\"status\":\"OK\"}", "", "").findings())
+                .isEmpty();
     }
 }

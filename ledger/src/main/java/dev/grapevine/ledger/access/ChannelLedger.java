@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -20,7 +23,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  *
  * <p>Questions never wait; they return futures. Those about keys are answered from the state after the last block. Questions fail with an
  * {@link IllegalStateException} that names the cause if this peer has no such state: the channel needs a validation that this peer lacks, or
- * the state is being computed from stored blocks. Keys of private collections are not kept in the clear and cannot be asked for.
+ * the state is being computed from stored blocks.
  *
  * <p>Streams begin at any place of the chain and go on with what is committed later. They deliver in order, leave nothing out, and read
  * no faster than their subscriber asks for more. A {@link Checkpoint} takes a program on where it ended:
@@ -99,6 +102,58 @@ public final class ChannelLedger {
                         found.entry().value(),
                         found.entry().version()))
                 .toList());
+    }
+
+    /**
+     * A key of a collection as it is now; empty if there is none. A value that this peer lacks is waited for for two seconds; then the future
+     * fails with an {@link IllegalStateException} in Fabric's words, "private data matching public hash version is not available".
+     */
+    public CompletableFuture<Optional<PrivateKeyValue>> getPrivate(String chaincode, String collection, String key) {
+        return new PrivateRead(ledger, readers, space(chaincode, collection), ByteString.copyFromUtf8(key)).begin();
+    }
+
+    /**
+     * Consecutive keys of a collection, as {@link #range} gives public ones. Keys whose values this peer lacks are left out, since it knows only
+     * their hashes. Each call reads the whole collection.
+     */
+    public CompletableFuture<List<PrivateKeyValue>> rangePrivate(
+            String chaincode, String collection, String start, String end, int limit) {
+        Space space = space(chaincode, collection);
+        return ask(() -> PrivateRead.of(ledger, space)
+                .range(space, ByteString.copyFromUtf8(start), ByteString.copyFromUtf8(end), limit, Long.MAX_VALUE)
+                .stream()
+                .map(found -> new PrivateKeyValue(
+                        found.key().toStringUtf8(),
+                        found.entry().value(),
+                        found.entry().version()))
+                .toList());
+    }
+
+    private static Space space(String chaincode, String collection) {
+        return new Space(ByteString.copyFromUtf8(chaincode), ByteString.copyFromUtf8(collection));
+    }
+
+    /**
+     * Tells of private data that makes values readable after its block was committed, from now on.
+     *
+     * @param executor where the listener runs; it must not run tasks on the calling thread
+     * @return ends the subscription
+     */
+    public Runnable onLatePrivateData(Executor executor, Consumer<LatePrivateData> listener) {
+        PrivateDataListener adapter = new PrivateDataListener() {
+            @Override
+            public void arrived(SetId set, List<ByteString> keys) {
+                LatePrivateData late = new LatePrivateData(
+                        set.collection().namespace().toStringUtf8(),
+                        set.collection().collection().toStringUtf8(),
+                        set.place(),
+                        keys.stream().map(ByteString::toStringUtf8).toList());
+                if (!keys.isEmpty()) {
+                    executor.execute(() -> listener.accept(late));
+                }
+            }
+        };
+        return ledger.privateData().map(data -> data.listen(adapter)).orElse(() -> {});
     }
 
     /**

@@ -3,163 +3,238 @@ package dev.grapevine.ledger.chain;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.ledger.definition.Definition;
-import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.privatedata.ExpectedSet;
+import dev.grapevine.ledger.privatedata.MissingCount;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.Receipt;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.hyperledger.fabric.protos.gossip.PvtDataElement;
+import org.hyperledger.fabric.protos.gossip.PvtDataPayload;
+import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksIterator;
 
 /**
- * The private data of a channel: what was pushed, and what committed transactions have claimed of it. Reads from disk, but for {@link #keep};
- * any thread may call, the node's loop should not.
+ * The private data of a channel: the sets that wait for their transactions, the sets of committed blocks, the values, and the list of missing
+ * sets. Methods with a parameter {@code done} never block, and tell it on a thread of the ledger. The others read from disk: any thread may
+ * call them, the node's loop should not.
  */
 public final class ChannelPrivateData implements AutoCloseable {
-    /** How long a pushed set waits for its transaction, however few blocks there are meanwhile. */
-    private static final Duration MAX_AGE = Duration.ofDays(7);
-
-    private final ChainStore chain;
-    private final TransientStore pushed;
-    private final MspId organisation;
+    private final PrivateTables tables;
     private final Supplier<CurrentState> state;
-    private final LongSupplier height;
-    private final PushWriter<Kept> writer;
-    private final Scheduler clock;
-    private final Scheduler.Timer forgetting;
+    private final MissingScan scan;
+    private final PrivateIntake intake;
+    private final PushWriter writer;
+    final StoredPrivateValues values;
+    final PrivateUpkeep upkeep;
 
     /**
      * A pushed set that is stored.
      *
-     * @param fresh whether it was not there before
+     * @param fresh whether the set is new here and waits for its transaction
      * @param collection its definition; empty if the state has none yet
      */
     public record Kept(boolean fresh, Optional<Definition.Collection> collection) {}
 
-    /**
-     * @param organisation ours, whose collections are kept
-     * @param height number of blocks that are here, also where the state is behind
-     * @param clock says how old pushed sets are
-     */
-    ChannelPrivateData(
-            ChannelId channel,
-            ChainStore chain,
-            TransientStore pushed,
-            MspId organisation,
-            Supplier<CurrentState> state,
-            LongSupplier height,
-            Scheduler clock) {
-        this.chain = chain;
-        this.pushed = pushed;
-        this.organisation = organisation;
+    /** @param height number of blocks that are here, also where the state is behind */
+    ChannelPrivateData(PrivateTables tables, Supplier<CurrentState> state, LongSupplier height, Scheduler clock) {
+        this.tables = tables;
         this.state = state;
-        this.height = height;
-        this.writer = new PushWriter<>(channel.name(), this::store, chain::syncLog);
-        this.clock = clock;
-        this.forgetting = clock.every(Duration.ofHours(1), () -> writer.execute(this::forget));
+        this.scan = new MissingScan(tables, state);
+        this.intake = new PrivateIntake(tables, state, height, scan);
+        this.writer = new PushWriter(tables.channel.name(), tables.chain::syncLog);
+        this.values = new StoredPrivateValues(tables.chain, () -> state.get().store());
+        this.upkeep = new PrivateUpkeep(tables, state, scan, clock);
     }
 
     /**
-     * Stores a pushed set until its transaction is committed or it has waited too long. Does not block.
+     * Stores a pushed set until its transaction is committed or it has waited too long.
      *
-     * @param done told on some thread, once the set is durable, why it is refused, or what prevented it
+     * @param done told when the set is durable or refused, or with the failure
      */
     public void keep(PushedSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
-        writer.add(set, done);
-    }
-
-    private Verdict<Kept> store(PushedSet set) {
-        CurrentState now = state.get();
-        if (now.obstacle() != null) {
-            return Verdict.rejected("no-state", "private data is not kept where transactions are not validated");
-        }
-        if (PrivateSet.read(set.set()).isEmpty()) {
-            return Verdict.rejected("malformed-private-data", "not a KVRWSet");
-        }
-        Optional<Definition.Collection> collection = now.definition(set.collection());
-        boolean isBehind = Long.compareUnsigned(now.store().savepoint().height(), set.height()) < 0;
-        return !isBehind
-                        && collection
-                                .filter(defined -> !defined.names(organisation))
-                                .isPresent()
-                ? Verdict.rejected("not-a-member", organisation + " is not in collection " + set.collection())
-                : pushed.add(set, height.getAsLong()).map(fresh -> new Kept(fresh, collection));
-    }
-
-    private void forget() {
-        Instant oldest = clock.wallTime().minus(MAX_AGE);
-        state.get().store().betweenCommits(() -> {
-            pushed.removeBefore(oldest);
-            return oldest;
-        });
+        writer.add(() -> intake.push(set), true, done);
     }
 
     /**
-     * Answers a peer that asks for private data. Sets that it may not have are left out. Where it is about to commit a transaction of which nothing is
-     * here, it gets an element without a payload.
+     * Takes the sets that came with a verified block, and finds out which others to ask for.
      *
-     * @param mayHave whether it satisfies the member policy of a collection
-     * @param maxBytes most that is given; a single larger set goes alone. What does not fit is left out
+     * @param attached the field {@code private_data} of the block's payload
+     * @param sender the PKI-ID of the peer that has sent those
+     * @param done told the sets of the block that are ours and not at hand; none if the block is committed by now
+     */
+    public void prepare(
+            Block block,
+            List<ByteString> attached,
+            ByteString sender,
+            BiConsumer<@Nullable List<MissingSet>, @Nullable Throwable> done) {
+        writer.add(() -> intake.prepare(block, attached, sender), false, done);
+    }
+
+    /** Takes a peer's answer: for each set the first payload that matches. */
+    public void offer(
+            Map<SetId, List<ByteString>> sets,
+            ByteString sender,
+            BiConsumer<@Nullable Map<SetId, Receipt>, @Nullable Throwable> done) {
+        writer.add(
+                () -> sets.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, set -> intake.offer(set.getKey(), set.getValue(), sender))),
+                true,
+                done);
+    }
+
+    /**
+     * Answers a peer that asks for private data. Sets that the peer may not have are left out. For a named transaction of which nothing is here
+     * it gets an element without a payload.
+     *
+     * @param mayHave whether the peer satisfies the member policy of a collection
+     * @param maxBytes most that is given; a single larger set goes alone, and sets that do not fit are left out
      */
     public List<PvtDataElement> find(List<PvtDataDigest> wanted, Predicate<Policy> mayHave, long maxBytes) {
-        return new PrivateSearch(state.get(), this, mayHave).find(wanted, maxBytes);
+        return search(mayHave).find(wanted, maxBytes, intake::expectedHash);
     }
 
-    /** The sets that were pushed for a transaction that is not committed. */
-    List<ByteString> pushed(ByteString transaction, Space collection) {
-        return pushed.find(transaction, collection);
+    private PrivateSearch search(Predicate<Policy> mayHave) {
+        return new PrivateSearch(tables, state.get(), mayHave);
     }
 
-    /** What a committed transaction wrote to a collection, without purged keys; empty if it is not here or has expired. */
+    /** For each of consecutive blocks, the field {@code private_data} for a peer that fetches them; sets beyond so many bytes are left out. */
+    public List<List<ByteString>> attachments(long first, int count, Predicate<Policy> mayHave, long maxBytes) {
+        PrivateSearch search = search(mayHave);
+        List<List<ByteString>> blocks = new ArrayList<>();
+        long room = maxBytes;
+        for (int index = 0; index < count; index++) {
+            List<ByteString> payloads = TransactionSets.join(search.forPeer(first + index, room)).entrySet().stream()
+                    .map(sets -> PvtDataPayload.newBuilder()
+                            .setTxSeqInBlock(sets.getKey())
+                            .setPayload(sets.getValue().toByteString())
+                            .build()
+                            .toByteString())
+                    .toList();
+            room -= payloads.stream().mapToLong(ByteString::size).sum();
+            blocks.add(payloads);
+        }
+        return blocks;
+    }
+
+    /**
+     * The sets of a block that a client may have, by the positions of their transactions.
+     *
+     * @param mayHave whether the client satisfies the member policy of a collection
+     * @param implicitForAll whether every reader gets the implicit collections of this organisation, as on a Go peer
+     */
+    public Map<Long, TxPvtReadWriteSet> forClient(long block, Predicate<Policy> mayHave, boolean implicitForAll) {
+        PrivateSearch search = search(mayHave);
+        return TransactionSets.join(search.ofBlock(block, Long.MAX_VALUE, search.forClient(implicitForAll)));
+    }
+
+    /** Since when a set of a block is missing that {@link #forClient} would give; empty if no such set is missing. */
+    public Optional<Instant> missingSince(long block, Predicate<Policy> mayHave, boolean implicitForAll) {
+        PrivateSearch search = search(mayHave);
+        return search.ids(Table.PRIVATE_MISSING, block).stream()
+                .filter(search.forClient(implicitForAll))
+                .flatMap(set -> tables.note(set).stream())
+                .map(note -> Instant.ofEpochSecond(note.since()))
+                .findFirst();
+    }
+
+    /** Whether a collection is defined. */
+    public boolean exists(Space collection) {
+        return state.get().definition(collection).isPresent();
+    }
+
+    /** Whether somebody is a member of a collection today; {@code satisfies} judges the member policy. */
+    public boolean isMember(Space collection, Predicate<Policy> satisfies) {
+        return search(satisfies).isMemberOf(collection);
+    }
+
+    /** The private data that a committed transaction wrote to a collection, without purged keys; empty if it is not here or has expired. */
     public Optional<ByteString> set(Height place, Space collection) {
-        return chain.use(open -> Optional.ofNullable(
-                        open.db().get(open.of(Table.PRIVATE_SETS), PrivateRows.set(place, collection))))
-                .map(ByteString::copyFrom);
+        return tables.set(new SetId(place, collection));
     }
 
-    /** The entry of a private key with its value; empty if there is no such key, or its value is not here. */
+    /** The entry of a private key with its plain value; empty if the key does not exist or its value is not here. */
     public Optional<StateEntry> value(Space collection, ByteString key) {
-        ByteString hash = Sha256.of(key);
-        return Optional.ofNullable(state.get().store().get(collection, hash))
-                .flatMap(hashed -> chain.use(open -> Optional.ofNullable(
-                                open.db().get(open.of(Table.PRIVATE_KEYS), StateKeys.entry(collection, hash))))
-                        .map(PrivateRows::valueOf)
-                        .filter(value -> Sha256.of(value).equals(hashed.value()))
-                        .map(value -> new StateEntry(value, hashed.metadata(), hashed.version())));
+        return values.value(collection, key);
     }
 
-    /** The plain keys of a collection whose values are here, in the order of their bytes. */
-    NavigableSet<ByteString> keys(Space collection) {
-        return chain.use(open -> {
-            NavigableSet<ByteString> keys = new TreeSet<>(ByteString.unsignedLexicographicalComparator());
-            TableRows.each(open, Table.PRIVATE_KEYS, StateKeys.entry(collection, ByteString.EMPTY), (row, value) -> {
-                // The other rows tell which sets name a key, and what was purged.
-                if (value.length >= Integer.BYTES) {
-                    keys.add(PrivateRows.keyOf(value));
+    /** Consecutive keys whose values are here, as {@link ChannelState#range} gives public keys. Reads the whole collection. */
+    public List<ChannelState.KeyedEntry> range(
+            Space collection, ByteString start, ByteString end, int limit, long maxBytes) {
+        return values.range(collection, start, end, limit, maxBytes);
+    }
+
+    /**
+     * Missing sets, the newest first.
+     *
+     * @param after the last set of the page before; null to begin
+     */
+    public List<MissingSet> missing(@Nullable SetId after, int limit) {
+        CurrentState now = state.get();
+        Predicate<SetId> complete = scan.complete();
+        Map<SetId, MissingNote> notes = new LinkedHashMap<>();
+        tables.chain.run(open -> {
+            try (RocksIterator rows = open.db().newIterator(open.of(Table.PRIVATE_MISSING))) {
+                rows.seekForPrev(after == null ? Keys.number(now.height()) : PrivateRows.set(after));
+                for (;
+                        rows.isValid() && notes.size() < limit && complete.test(PrivateRows.set(rows.key()));
+                        rows.prev()) {
+                    SetId id = PrivateRows.set(rows.key());
+                    if (!id.equals(after)) {
+                        notes.put(id, MissingNote.parse(rows.value()).expecting(ExpectedSet.NOTHING));
+                    }
                 }
-            });
-            return keys;
+                rows.status();
+            }
         });
+        CollectionLookup collections = new CollectionLookup(tables.chain, now);
+        List<MissingSet> page = new ArrayList<>();
+        notes.forEach((id, note) -> page.add(new MissingSet(
+                id,
+                note.transaction(),
+                Instant.ofEpochSecond(note.since()),
+                note.expiry(),
+                collections.members(id),
+                Set.of())));
+        return page;
+    }
+
+    /** The collections that lack sets. Does not block. */
+    public List<MissingCount> missingCounts() {
+        return tables.counts.list();
+    }
+
+    /** Adds a listener; the result removes it. */
+    public Runnable listen(PrivateDataListener listener) {
+        tables.listeners.add(listener);
+        return () -> tables.listeners.remove(listener);
     }
 
     @Override
     public void close() {
-        forgetting.cancel();
+        upkeep.close();
         writer.close();
     }
 }

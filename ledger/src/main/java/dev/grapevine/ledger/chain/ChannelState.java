@@ -54,7 +54,14 @@ public final class ChannelState {
     }
 
     /** A key and its entry. */
-    public record KeyedEntry(ByteString key, StateEntry entry) {}
+    public record KeyedEntry(ByteString key, StateEntry entry) {
+
+        /** Without the key, which may be private. */
+        @Override
+        public String toString() {
+            return entry.toString();
+        }
+    }
 
     /**
      * Consecutive public keys of a chaincode, in the order of their bytes.

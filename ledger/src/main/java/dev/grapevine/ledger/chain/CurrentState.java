@@ -9,15 +9,31 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The world state that questions about private data are decided by.
+ * The world state by which questions about private data are decided.
  *
- * @param config the configuration in force in it
- * @param obstacle why it does not follow the chain any further; null while it does
+ * @param config the configuration in force
+ * @param obstacle why the state follows the chain no further; null while it follows
  */
 record CurrentState(
         RocksStateStore store,
         ChannelConfig config,
         @Nullable String obstacle) {
+    /** Number of blocks that are worked into the state. */
+    long height() {
+        return store.savepoint().height();
+    }
+
+    boolean isCommitted(long block) {
+        return Long.compareUnsigned(block, height()) < 0;
+    }
+
+    void betweenCommits(Runnable action) {
+        store.betweenCommits(() -> {
+            action.run();
+            return true;
+        });
+    }
+
     /** The definition of a collection; empty if there is none, or none that can be read. */
     Optional<Definition.Collection> definition(Space collection) {
         try {

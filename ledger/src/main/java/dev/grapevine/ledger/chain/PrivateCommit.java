@@ -1,58 +1,56 @@
 package dev.grapevine.ledger.chain;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.definition.CollectionHistory;
+import dev.grapevine.ledger.definition.Definition;
+import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.HashedSet;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.PrivateSet;
-import dev.grapevine.ledger.state.Height;
-import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.ValidatedBlock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 
 /**
- * What becomes of private data with one block, in the block's own batch: transactions claim what was pushed for them, purged keys are taken
- * out of earlier sets, and what has expired goes.
+ * The effects of one block on private data, in the block's own batch: expired sets and purged keys go, and each transaction claims the sets
+ * that were pushed for it. A set that is not at hand is noted as missing; nothing waits.
  */
 final class PrivateCommit {
-    private static final byte[] NOTHING = new byte[0];
-
-    private final RocksTables open;
-    private final WriteBatch batch;
+    private final PrivateTables tables;
+    private final PrivateBatch changes;
     private final ValidatedBlock block;
-    private final PrivateDataSettings settings;
     private final Purges purges;
+    private final List<MissingSet> missing = new ArrayList<>();
 
-    PrivateCommit(RocksTables open, WriteBatch batch, ValidatedBlock block, PrivateDataSettings settings) {
-        this.open = open;
-        this.batch = batch;
+    PrivateCommit(PrivateTables tables, PrivateBatch changes, ValidatedBlock block) {
+        this.tables = tables;
+        this.changes = changes;
         this.block = block;
-        this.settings = settings;
-        this.purges = new Purges(open, batch, block);
+        this.purges = new Purges(tables, changes, block.number(), block.privateSets());
     }
 
     /** Adds everything to the batch. */
-    void add(TransientStore pushed) throws RocksDBException {
+    void add() throws RocksDBException {
         removeValues();
-        purges.add();
         removeExpiredSets();
+        purges.add();
         for (HashedSet set : block.privateSets()) {
-            if (set.collection() != null && set.collection().names(settings.organisation())) {
-                claim(pushed, set, set.collection().blocksToLive());
-            }
+            claim(set);
         }
-        for (ByteString transaction :
-                block.privateSets().stream().map(HashedSet::id).collect(Collectors.toSet())) {
-            pushed.remove(open, batch, transaction);
+        removePushes();
+        for (CollectionHistory.Change change : block.collections()) {
+            followMembers(change);
         }
-        int retention = settings.retention();
-        if (block.number() % retention == 0 && block.number() >= 2L * retention) {
-            pushed.removeBelow(open, batch, block.number() - retention);
+        if (!missing.isEmpty()) {
+            tables.tell(listener -> listener.missing(missing));
         }
     }
 
@@ -62,92 +60,88 @@ final class PrivateCommit {
             if (!space.getKey().isPublic()) {
                 for (var change : space.getValue().entrySet()) {
                     if (change.getValue().isDeletion()) {
-                        removeValue(open, batch, StateKeys.entry(space.getKey(), change.getKey()));
+                        changes.removeValue(space.getKey(), change.getKey());
                     }
                 }
             }
         }
         for (Expiry expired : block.expired()) {
-            removeValue(open, batch, StateKeys.entry(expired.space(), expired.key()));
-        }
-    }
-
-    /** Few of the hashed keys that go have a value here, and a deletion takes place, too. */
-    static void removeValue(RocksTables open, WriteBatch batch, byte[] key) throws RocksDBException {
-        if (open.db().get(open.of(Table.PRIVATE_KEYS), key) != null) {
-            batch.delete(open.of(Table.PRIVATE_KEYS), key);
+            changes.removeValue(expired.space(), expired.key());
         }
     }
 
     private void removeExpiredSets() throws RocksDBException {
-        TableRows.each(open, Table.PRIVATE_EXPIRIES, Keys.number(block.number()), (expiry, nothing) -> {
-            batch.delete(open.of(Table.PRIVATE_EXPIRIES), expiry);
-            byte[] key = PrivateRows.expiring(expiry);
-            for (ByteString keyHash : keyHashes(open.db().get(open.of(Table.PRIVATE_SETS), key))) {
-                batch.delete(
-                        open.of(Table.PRIVATE_KEYS),
-                        PrivateRows.mention(PrivateRows.collection(key), keyHash, PrivateRows.placeOfSet(key)));
+        List<byte[]> due = new ArrayList<>();
+        TableRows.each(
+                changes.open,
+                Table.PRIVATE_EXPIRIES,
+                Keys.number(block.number()),
+                (expiry, nothing) -> due.add(expiry));
+        for (byte[] expiry : due) {
+            changes.batch.delete(changes.open.of(Table.PRIVATE_EXPIRIES), expiry);
+            changes.remove(PrivateRows.expiring(expiry));
+        }
+        if (!due.isEmpty()) {
+            Erasure.order(changes, tables.now().plus(Erasure.AFTER_EXPIRY));
+        }
+    }
+
+    private void claim(HashedSet hashed) throws RocksDBException {
+        SetId id = hashed.in(block.number());
+        Definition.Collection collection = hashed.collection();
+        // Where the state is computed anew, the set has been stored or noted since the first time.
+        Optional<PrivateSet> set = changes.stored(id);
+        if (set.isEmpty() && collection != null && tables.keeps(collection)) {
+            ExpectedSet expected = ExpectedSet.of(hashed.hashes()).without(key -> purges.isPurged(id, key));
+            set = tables.pushed
+                    .find(
+                            changes.open,
+                            hashed.id(),
+                            id.collection(),
+                            hashed.hashes().privateHash())
+                    .flatMap(expected::match);
+            if (set.isPresent()) {
+                changes.store(id, set.get(), collection.expiry(block.number()));
+            } else if (hashed.valid() && changes.note(id).isEmpty()) {
+                noteMissing(hashed, collection, expected);
             }
-            batch.delete(open.of(Table.PRIVATE_SETS), key);
-        });
-    }
-
-    private static Set<ByteString> keyHashes(byte @Nullable [] set) {
-        return Optional.ofNullable(set)
-                .flatMap(bytes -> PrivateSet.read(ByteString.copyFrom(bytes)))
-                .map(PrivateSet::keyHashes)
-                .orElse(Set.of());
-    }
-
-    private void claim(TransientStore pushed, HashedSet hashed, long blocksToLive) throws RocksDBException {
-        Space collection = hashed.hashes().space();
-        Height place = new Height(block.number(), hashed.transaction());
-        byte[] key = PrivateRows.set(place, collection);
-        PrivateSet set = pushed.find(
-                        open, hashed.id(), collection, hashed.hashes().privateHash())
-                .flatMap(PrivateSet::read)
-                .filter(found -> found.fits(hashed.hashes()))
-                .map(found -> found.without(purges.since(place, collection)))
-                .orElse(null);
-        if (set != null) {
-            store(set, key, place, collection, blocksToLive);
-        } else {
-            // Where the state is computed anew, the set has been there since the first time.
-            byte[] stored = open.db().get(open.of(Table.PRIVATE_SETS), key);
-            set = stored == null
-                    ? null
-                    : PrivateSet.read(ByteString.copyFrom(stored)).orElse(null);
         }
-        if (set != null && hashed.valid()) {
-            putValues(set, collection);
+        if (set.isPresent() && hashed.valid()) {
+            changes.putValues(id.collection(), set.get(), key -> block.updates().get(id.collection(), key));
         }
     }
 
-    private void store(PrivateSet set, byte[] key, Height place, Space collection, long blocksToLive)
+    private void noteMissing(HashedSet hashed, Definition.Collection collection, ExpectedSet expected)
             throws RocksDBException {
-        batch.put(open.of(Table.PRIVATE_SETS), key, set.bytes().toByteArray());
-        for (ByteString keyHash : set.keyHashes()) {
-            batch.put(open.of(Table.PRIVATE_KEYS), PrivateRows.mention(collection, keyHash, place), NOTHING);
-        }
-        Optional<Expiry> expiry = Expiry.of(collection, ByteString.EMPTY, block.number(), blocksToLive);
-        if (expiry.isPresent()) {
-            batch.put(
-                    open.of(Table.PRIVATE_EXPIRIES),
-                    PrivateRows.expiry(expiry.get().due(), key),
-                    NOTHING);
+        MissingSet set = hashed.missingIn(block.number(), collection, tables.now());
+        changes.noteMissing(
+                set.id(), new MissingNote(hashed.id(), set.since().getEpochSecond(), set.expiry(), expected));
+        if (!expected.keys().isEmpty()) {
+            missing.add(set);
         }
     }
 
-    /** Those of a set's values that the block leaves in the state. */
-    private void putValues(PrivateSet set, Space collection) throws RocksDBException {
-        for (PrivateSet.Write write : set.writes()) {
-            StateEntry entry = block.updates().get(collection, write.keyHash());
-            if (entry != null && !write.value().isEmpty() && write.valueHash().equals(entry.value())) {
-                batch.put(
-                        open.of(Table.PRIVATE_KEYS),
-                        StateKeys.entry(collection, write.keyHash()),
-                        PrivateRows.value(write.key(), write.value()));
-            }
+    private void removePushes() throws RocksDBException {
+        for (ByteString transaction :
+                block.privateSets().stream().map(HashedSet::id).collect(Collectors.toSet())) {
+            tables.pushed.remove(changes.open, changes.batch, transaction);
         }
+        int retention = tables.settings.retention();
+        if (block.number() % retention == 0 && block.number() >= 2L * retention) {
+            tables.pushed.removeBelow(changes.open, changes.batch, block.number() - retention);
+        }
+    }
+
+    /** An organisation that becomes a member of a collection is entitled to all its old sets. */
+    private void followMembers(CollectionHistory.Change change) throws RocksDBException {
+        Map<ByteString, Definition.Collection> before =
+                CollectionVersions.read(changes.open, change.chaincode()).newest();
+        boolean admitted = CollectionVersions.parse(change.definition(), change.chaincode()).entrySet().stream()
+                .filter(collection -> before.containsKey(collection.getKey()) && tables.keeps(collection.getValue()))
+                .anyMatch(collection -> !tables.keeps(Objects.requireNonNull(before.get(collection.getKey()))));
+        if (admitted) {
+            MissingScan.order(changes);
+        }
+        tables.tell(PrivateDataListener::listChanged);
     }
 }

@@ -1,14 +1,16 @@
 package dev.grapevine.ledger.chain;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.proto.Sha256;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** How private data is written down. */
 final class PrivateRows {
-    /** The value of a place where a key was purged: of earlier sets that name it, none is to have it again. */
+    /** The value of a mention where a key was purged: no earlier set may bring the key back. */
     static final byte[] PURGED = {1};
 
     /** What is known of a pushed set comes before all sets, so that it can be read without them. */
@@ -35,6 +37,12 @@ final class PrivateRows {
         return join(notes(transaction), StateKeys.entry(collection, hash));
     }
 
+    /** The collection in the key of a note. */
+    static Space collectionOfNote(byte[] note) {
+        int start = 1 + Integer.BYTES + ByteBuffer.wrap(note).getInt(1);
+        return Space.ofQualifiedName(ByteString.copyFrom(note, start, note.length - start - 1 - Sha256.LENGTH));
+    }
+
     /** The key of a pushed set, by that of its note. */
     static byte[] pushed(byte[] note) {
         byte[] set = note.clone();
@@ -42,7 +50,7 @@ final class PrivateRows {
         return set;
     }
 
-    private static byte[] join(byte[] start, byte[] end) {
+    static byte[] join(byte[] start, byte[] end) {
         return ByteBuffer.allocate(start.length + end.length)
                 .put(start)
                 .put(end)
@@ -50,8 +58,14 @@ final class PrivateRows {
     }
 
     /** The key of the set that a committed transaction wrote to a collection. */
-    static byte[] set(Height place, Space collection) {
-        return join(place(place), collection.qualifiedName().toByteArray());
+    static byte[] set(SetId set) {
+        return join(place(set.place()), set.collection().qualifiedName().toByteArray());
+    }
+
+    /** The set that such a key names. */
+    static SetId set(byte[] key) {
+        ByteBuffer row = ByteBuffer.wrap(key);
+        return new SetId(new Height(row.getLong(), row.getInt()), Space.ofQualifiedName(ByteString.copyFrom(row)));
     }
 
     private static byte[] place(Height place) {
@@ -61,28 +75,17 @@ final class PrivateRows {
                 .array();
     }
 
-    /** The place in such a key. */
-    static Height placeOfSet(byte[] set) {
-        ByteBuffer place = ByteBuffer.wrap(set);
-        return new Height(place.getLong(), place.getInt());
+    /** The row that removes a set with a block. */
+    static byte[] expiry(long due, SetId set) {
+        return join(Keys.number(due), set(set));
     }
 
-    /** The collection in such a key. */
-    static Space collection(byte[] set) {
-        return Space.ofQualifiedName(ByteString.copyFrom(set, PLACE_BYTES, set.length - PLACE_BYTES));
+    /** The set that such a row removes. */
+    static SetId expiring(byte[] expiry) {
+        return set(Arrays.copyOfRange(expiry, Long.BYTES, expiry.length));
     }
 
-    /** The row with which a set goes, by the key of the set. */
-    static byte[] expiry(long due, byte[] set) {
-        return join(Keys.number(due), set);
-    }
-
-    /** The key of the set that goes with this row. */
-    static byte[] expiring(byte[] expiry) {
-        return Arrays.copyOfRange(expiry, Long.BYTES, expiry.length);
-    }
-
-    /** Where the set of a transaction names a key, or the transaction purges it. The key's value is before all places. */
+    /** The row that says that a set, stored or missing, names a key, or that a transaction purges the key. Such rows follow the key's value. */
     static byte[] mention(Space collection, ByteString keyHash, Height place) {
         return join(StateKeys.entry(collection, keyHash), place(place));
     }

@@ -3,9 +3,9 @@ package dev.grapevine.ledger.chain;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignaturePolicy;
-import dev.grapevine.ledger.definition.CollectionHistory;
 import dev.grapevine.ledger.definition.Definition;
-import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.ledger.definition.Definitions;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import java.util.ArrayList;
@@ -13,58 +13,70 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.hyperledger.fabric.protos.gossip.PvtDataElement;
 
 /**
- * Looks for the private data that one peer asks for. It may have a set if it is a member of the collection as that is defined now, or was before the
- * set's block; of a definition that is not known here nobody is a member.
+ * Looks for the private data that one peer or client asks for. Membership is judged by our own definitions alone; nobody is a member of a
+ * collection that is not known here.
  */
 final class PrivateSearch {
+    private final PrivateTables tables;
     private final CurrentState state;
-    private final ChannelPrivateData data;
+    private final CollectionLookup collections;
     private final Predicate<Policy> mayHave;
-    private final Map<Space, Optional<Definition.Collection>> definitions = new HashMap<>();
     private final Map<SignaturePolicyEnvelope, Boolean> memberships = new HashMap<>();
 
-    /** @param mayHave whether the peer satisfies the member policy of a collection */
-    PrivateSearch(CurrentState state, ChannelPrivateData data, Predicate<Policy> mayHave) {
+    /** @param mayHave whether the one who asks satisfies the member policy of a collection */
+    PrivateSearch(PrivateTables tables, CurrentState state, Predicate<Policy> mayHave) {
+        this.tables = tables;
         this.state = state;
-        this.data = data;
+        this.collections = new CollectionLookup(tables.chain, state);
         this.mayHave = mayHave;
     }
 
-    /** Sets of up to so many bytes, or a single larger one. */
-    List<PvtDataElement> find(List<PvtDataDigest> wanted, long maxBytes) {
+    /**
+     * Answers a peer's request with sets of up to so many bytes, or a single larger set. The peer may have a set if it is a member today or
+     * was one at the set's block.
+     *
+     * @param expected the hash of a set whose block is verified and not committed
+     */
+    List<PvtDataElement> find(
+            List<PvtDataDigest> wanted, long maxBytes, Function<SetId, Optional<ByteString>> expected) {
         List<PvtDataElement> found = new ArrayList<>();
         long bytes = 0;
+        boolean hasData = false;
         for (PvtDataDigest digest : wanted) {
-            Optional<PvtDataElement> element = find(digest);
+            Optional<PvtDataElement> element = find(digest, expected);
             bytes += element.map(PvtDataElement::getSerializedSize).orElse(0);
-            if (bytes > maxBytes && !found.isEmpty()) {
+            if (bytes > maxBytes && hasData) {
                 break;
             }
+            hasData |= element.filter(given -> given.getPayloadCount() > 0).isPresent();
             element.ifPresent(found::add);
         }
         return found;
     }
 
-    private Optional<PvtDataElement> find(PvtDataDigest digest) {
-        Space collection = new Space(digest.getNamespaceBytes(), digest.getCollectionBytes());
-        List<Definition.Collection> known = Stream.concat(
-                        definitions.computeIfAbsent(collection, state::definition).stream(),
-                        then(collection, digest).stream())
-                .toList();
+    private Optional<PvtDataElement> find(PvtDataDigest digest, Function<SetId, Optional<ByteString>> expected) {
+        SetId id = new SetId(
+                new Height(digest.getBlockSeq(), digest.getSeqInBlock()),
+                new Space(digest.getNamespaceBytes(), digest.getCollectionBytes()));
+        List<SignaturePolicyEnvelope> known = state.isCommitted(digest.getBlockSeq())
+                ? collections.members(id)
+                : collections.today(id.collection()).map(Definition.Collection::membership).stream()
+                        .toList();
         if (!known.isEmpty() && known.stream().noneMatch(this::isMember)) {
             return Optional.empty();
         }
-        List<ByteString> sets = known.isEmpty() ? List.of() : sets(digest, collection);
-        // Whoever is about to commit the transaction names it, and goes on to the next peer if it hears at once that
-        // nothing is here. Others
-        // would take an element for the data.
+        List<ByteString> sets = known.isEmpty() ? List.of() : sets(id, digest.getTxIdBytes(), expected.apply(id));
+        // A committing Go peer names the transaction, and takes an empty element as a quick "no".
+        // Its reconciler names none, and would take an empty element for the data.
         return sets.isEmpty() && digest.getTxIdBytes().isEmpty()
                 ? Optional.empty()
                 : Optional.of(PvtDataElement.newBuilder()
@@ -73,37 +85,89 @@ final class PrivateSearch {
                         .build());
     }
 
-    private Optional<Definition.Collection> then(Space collection, PvtDataDigest digest) {
-        try {
-            return state.store()
-                    .collections(collection.namespace(), digest.getBlockSeq())
-                    .filter(definition -> isCommitted(digest))
-                    .flatMap(definition -> CollectionHistory.find(definition, collection));
-        } catch (UndecidableException e) {
-            return Optional.empty();
-        }
-    }
-
-    private boolean isMember(Definition.Collection collection) {
+    private boolean isMember(SignaturePolicyEnvelope members) {
         return memberships.computeIfAbsent(
-                collection.membership(),
+                members,
                 policy -> SignaturePolicy.compile(policy)
                         .accepted()
                         .filter(mayHave)
                         .isPresent());
     }
 
-    private boolean isCommitted(PvtDataDigest digest) {
-        long height = state.store().savepoint().height();
-        return Long.compareUnsigned(digest.getBlockSeq(), height) < 0;
+    private List<ByteString> sets(SetId id, ByteString transaction, Optional<ByteString> hash) {
+        long block = id.place().block();
+        // A Go peer looks at the first payload only, so the others are left out where the block tells which is right.
+        List<ByteString> waiting =
+                state.isCommitted(block)
+                        ? List.of()
+                        : hash.map(known -> tables
+                                        .chain
+                                        .use(open -> tables.pushed.find(open, transaction, id.collection(), known))
+                                        .stream()
+                                        .toList())
+                                .orElseGet(() -> tables.pushed.find(transaction, id.collection()));
+        // The block may have been committed just now.
+        return waiting.isEmpty() && state.isCommitted(block)
+                ? tables.set(id).stream().toList()
+                : waiting;
     }
 
-    private List<ByteString> sets(PvtDataDigest digest, Space collection) {
-        List<ByteString> waiting = isCommitted(digest) ? List.of() : data.pushed(digest.getTxIdBytes(), collection);
-        // The block may have been committed just now.
-        return waiting.isEmpty() && isCommitted(digest)
-                ? data.set(new Height(digest.getBlockSeq(), digest.getSeqInBlock()), collection).stream()
-                        .toList()
-                : waiting;
+    /** The sets of a block for a peer that fetches the block: those of the collections of which it is a member today. */
+    SortedMap<SetId, ByteString> forPeer(long block, long maxBytes) {
+        return ofBlock(
+                block,
+                maxBytes,
+                set -> collections
+                        .today(set.collection())
+                        .filter(collection -> isMember(collection.membership()))
+                        .isPresent());
+    }
+
+    /**
+     * The sets of a block for a client, by the definitions at the block.
+     *
+     * @param implicitForAll whether every reader gets the implicit collections of this organisation, as on a Go peer
+     */
+    Predicate<SetId> forClient(boolean implicitForAll) {
+        return set -> collections
+                .at(set)
+                .filter(collection -> {
+                    boolean open = Definitions.isOfOrganisation(set.collection())
+                            ? implicitForAll
+                            : !collection.memberOnlyRead();
+                    return open || isMember(collection.membership());
+                })
+                .isPresent();
+    }
+
+    /** Whether the one who asks is a member of a collection today. */
+    boolean isMemberOf(Space collection) {
+        return collections
+                .today(collection)
+                .filter(defined -> isMember(defined.membership()))
+                .isPresent();
+    }
+
+    /** Some stored sets of a block, as far as they fit so many bytes. */
+    SortedMap<SetId, ByteString> ofBlock(long block, long maxBytes, Predicate<SetId> which) {
+        SortedMap<SetId, ByteString> sets = new TreeMap<>();
+        long room = maxBytes;
+        for (SetId id : ids(Table.PRIVATE_SETS, block)) {
+            ByteString set = room > 0 && which.test(id) ? tables.set(id).orElse(null) : null;
+            if (set != null && set.size() <= room) {
+                sets.put(id, set);
+                room -= set.size();
+            }
+        }
+        return sets;
+    }
+
+    /** The sets of a block in the table of stored or of missing sets. */
+    List<SetId> ids(Table table, long block) {
+        List<SetId> ids = new ArrayList<>();
+        return tables.chain.use(open -> {
+            TableRows.each(open, table, Keys.number(block), (key, value) -> ids.add(PrivateRows.set(key)));
+            return ids;
+        });
     }
 }

@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.chain;
 
-import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -10,87 +9,91 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Stores what endorsers push. They wait for it, so it does not stand behind blocks: a thread of its own writes whatever has come and syncs the
- * log once.
- *
- * @param <T> what is said of a set that is stored
+ * Stores the private data that other peers send. Endorsers wait for their pushes, so these do not stand behind blocks: a thread of its own
+ * does all writes that are queued and syncs the log once.
  */
-final class PushWriter<T> implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PushWriter.class);
+final class PushWriter implements AutoCloseable {
     private static final int IDLE_SECONDS = 10;
 
-    private final Function<PushedSet, Verdict<T>> store;
     private final Runnable sync;
-    private final Queue<Push<T>> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<Write<?>> waiting = new ConcurrentLinkedQueue<>();
     private final ThreadPoolExecutor thread;
 
-    private record Push<T>(PushedSet set, BiConsumer<@Nullable Verdict<T>, @Nullable Throwable> done) {}
+    private record Write<T>(Supplier<T> action, boolean durable, BiConsumer<@Nullable T, @Nullable Throwable> done) {
+
+        /** Writes, and returns what reports the result once the sync has succeeded (null) or failed. */
+        Consumer<@Nullable Throwable> run() {
+            try {
+                T result = action.get();
+                return failure -> done.accept(failure == null ? result : null, failure);
+            } catch (RuntimeException e) {
+                return failure -> done.accept(null, e);
+            }
+        }
+    }
+
+    /** @param sync makes written data durable */
+    PushWriter(String channel, Runnable sync) {
+        this.sync = sync;
+        this.thread = threadOnDemand("ledger-pushes-" + channel);
+    }
+
+    /** One thread that exists only while it has work. */
+    static ThreadPoolExecutor threadOnDemand(String name) {
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+                    Thread thread = new Thread(task, name);
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
 
     /**
-     * @param store writes a set, or says why not
-     * @param sync makes durable what was written
+     * Queues a write.
+     *
+     * @param durable whether {@code done} has to wait for a sync
+     * @param done told once, on the thread, with the result or the failure
      */
-    PushWriter(String channel, Function<PushedSet, Verdict<T>> store, Runnable sync) {
-        this.store = store;
-        this.sync = sync;
-        this.thread =
-                new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread writer = new Thread(task, "ledger-pushes-" + channel);
-                    writer.setDaemon(true);
-                    return writer;
-                });
-        thread.allowCoreThreadTimeOut(true);
-    }
-
-    /** @param done told on the thread, once the set is durable or refused, or with what prevented it */
-    void add(PushedSet set, BiConsumer<@Nullable Verdict<T>, @Nullable Throwable> done) {
-        waiting.add(new Push<>(set, done));
+    <T> void add(Supplier<T> action, boolean durable, BiConsumer<@Nullable T, @Nullable Throwable> done) {
+        Write<T> write = new Write<>(action, durable, done);
+        waiting.add(write);
         try {
-            thread.execute(this::storeWaiting);
+            thread.execute(this::writeWaiting);
         } catch (RejectedExecutionException closed) {
-            done.accept(null, closed);
+            if (waiting.remove(write)) {
+                done.accept(null, closed);
+            }
         }
     }
 
-    /** Does something else on the thread; a fault of it costs nothing but that. */
-    void execute(Runnable task) {
-        thread.execute(() -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                LOG.warn("old private data is left for another time", e);
-            }
-        });
-    }
-
-    private void storeWaiting() {
-        List<Push<T>> group = new ArrayList<>();
-        for (Push<T> next = waiting.poll(); next != null; next = waiting.poll()) {
+    private void writeWaiting() {
+        List<Write<?>> group = new ArrayList<>();
+        for (Write<?> next = waiting.poll(); next != null; next = waiting.poll()) {
             group.add(next);
         }
-        if (group.isEmpty()) {
-            // An earlier turn has taken along what this one was for.
-            return;
-        }
+        List<Consumer<@Nullable Throwable>> reports =
+                group.stream().map(Write::run).toList();
+        Throwable failure = group.stream().anyMatch(Write::durable) ? sync() : null;
+        reports.forEach(report -> report.accept(failure));
+    }
+
+    private @Nullable Throwable sync() {
         try {
-            List<Verdict<T>> verdicts =
-                    group.stream().map(push -> store.apply(push.set())).toList();
             sync.run();
-            for (int index = 0; index < group.size(); index++) {
-                group.get(index).done().accept(verdicts.get(index), null);
-            }
+            return null;
         } catch (RuntimeException e) {
-            group.forEach(push -> push.done().accept(null, e));
+            return e;
         }
     }
 
-    /** Stores what is waiting, then ends. */
+    /** Does the writes that are queued, then ends. */
     @Override
     public void close() {
         thread.shutdown();

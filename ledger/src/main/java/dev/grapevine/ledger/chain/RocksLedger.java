@@ -64,7 +64,9 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.heightGauge = meters.gauge("ledger_blockchain_height", "channel", channel.name());
         this.validatedHeight = meters.gauge("ledger_validated_height", "channel", channel.name());
         this.validationStopped = meters.gauge("ledger_validation_stopped", "channel", channel.name());
-        this.validation = settings == null ? null : new Validation(channel, store, settings, meters, this::validated);
+        this.validation = settings == null
+                ? null
+                : new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
         this.privateData = validation == null ? null : validation.privateData(chain::height, loop);
         this.snapshots =
                 validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
@@ -260,9 +262,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      */
     public LedgerMoment moment() {
         return currentState()
-                .moment(privateData()
-                        .<PrivateValues>map(StoredPrivateValues::new)
-                        .orElse(PrivateValues.NONE));
+                .moment(privateData().<PrivateValues>map(data -> data.values).orElse(PrivateValues.NONE));
     }
 
     /** The world state, for readers that may block; empty for a ledger that does not validate. */

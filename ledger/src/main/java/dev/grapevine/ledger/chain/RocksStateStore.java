@@ -6,7 +6,6 @@ import dev.grapevine.ledger.simulator.PrivateValues;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.ledger.store.CollectionsKey;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.ledger.store.SnapshotPart;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -77,7 +75,8 @@ public final class RocksStateStore implements StateStore {
         this(chain, (open, batch, block) -> {});
     }
 
-    private RocksStateStore(ChainStore chain, Companion companion, @Nullable Path folder) {
+    /** @param folder is removed with the state; null for the state of a ledger */
+    RocksStateStore(ChainStore chain, Companion companion, @Nullable Path folder) {
         this.chain = chain;
         this.companion = companion;
         this.folder = folder;
@@ -223,19 +222,6 @@ public final class RocksStateStore implements StateStore {
     public void finishLoading(Savepoint last) {
         chain.write((open, batch) -> new StateBatch(open, batch).set(last));
         savepoint = last;
-    }
-
-    /** The newest definition of a chaincode's collections that came before a block: a serialised protos.CollectionConfigPackage. */
-    Optional<ByteString> collections(ByteString chaincode, long block) {
-        byte[] newest = CollectionsKey.of(chaincode, block - 1).toByteArray();
-        return chain.use(open -> {
-            try (RocksIterator definitions = open.db().newIterator(open.of(Table.COLLECTIONS))) {
-                definitions.seek(newest);
-                boolean found = definitions.isValid() && CollectionsKey.areOfOneChaincode(definitions.key(), newest);
-                definitions.status();
-                return found ? Optional.of(ByteString.copyFrom(definitions.value())) : Optional.empty();
-            }
-        });
     }
 
     /** The newest places where a public key was written, the newest first. */

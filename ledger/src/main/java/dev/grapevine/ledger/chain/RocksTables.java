@@ -126,7 +126,7 @@ final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
     private ColumnFamilyOptions optionsOf(Table table) {
         return switch (table) {
             case BLOCKS -> large;
-            case STATE, IDS, PRIVATE_KEYS -> keyed;
+            case STATE, IDS, PRIVATE_KEYS, PRIVATE_SETS, PRIVATE_MISSING, TRANSIENT -> keyed;
             default -> small;
         };
     }
@@ -221,6 +221,13 @@ final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
             LOG.warn("the database in {} cannot write tables: {}", db.getName(), e.getMessage());
         } finally {
             closing.unlock();
+        }
+    }
+
+    /** Writes all memtables into tables and waits for that; the logs are deleted then. */
+    void flush() throws RocksDBException {
+        try (FlushOptions now = new FlushOptions().setWaitForFlush(true)) {
+            db.flush(now, List.copyOf(tables.values()));
         }
     }
 

@@ -30,7 +30,9 @@ enum Table {
     /** Hashed keys of collections: the plain key with its value, and where sets name the key. */
     PRIVATE_KEYS("private-keys"),
     /** Sets by the block that removes them; no values. */
-    PRIVATE_EXPIRIES("private-expiries");
+    PRIVATE_EXPIRIES("private-expiries"),
+    /** Sets that this peer should have and lacks, by their places. */
+    PRIVATE_MISSING("private-missing");
 
     /** The places of transaction ids, in folders of format 1. */
     private static final byte[] OBSOLETE = "transactions".getBytes(StandardCharsets.UTF_8);

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.chain;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -22,7 +23,12 @@ final class TableRows {
         }
     }
 
-    private static boolean beginsWith(byte[] key, byte[] start) {
+    /** The value of a row; null if there is no such row. */
+    static byte @Nullable [] get(RocksTables open, Table table, byte[] key) throws RocksDBException {
+        return open.db().get(open.of(table), key);
+    }
+
+    static boolean beginsWith(byte[] key, byte[] start) {
         return key.length >= start.length && Arrays.equals(key, 0, start.length, start, 0, start.length);
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.chain;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -36,9 +37,9 @@ final class TransientStore {
     private final AtomicLong all = new AtomicLong();
 
     /**
-     * What is known of a pushed set.
+     * The note beside a pushed set.
      *
-     * @param height number of blocks that were here when it came
+     * @param height of the chain when the set arrived
      */
     private record Note(long height, long second, int charge, ByteString sender) {
         byte[] toBytes() {
@@ -59,10 +60,9 @@ final class TransientStore {
     TransientStore(ChannelId channel, ChainStore chain, Meters meters) {
         this.chain = chain;
         this.bytes = meters.gauge("privdata_transient_bytes", "channel", channel.name());
-        count();
     }
 
-    /** Finds out how much is there, after the chain's store was opened. */
+    /** Counts the stored bytes, after the chain's store was opened. */
     void count() {
         bySender.clear();
         all.set(0);
@@ -116,6 +116,11 @@ final class TransientStore {
         });
     }
 
+    boolean has(ByteString transaction, Space collection, ByteString hash) {
+        return chain.use(
+                open -> TableRows.get(open, Table.TRANSIENT, PrivateRows.note(transaction, collection, hash)) != null);
+    }
+
     /** The set with this hash. */
     Optional<ByteString> find(RocksTables open, ByteString transaction, Space collection, ByteString hash)
             throws RocksDBException {
@@ -123,20 +128,48 @@ final class TransientStore {
         return Optional.ofNullable(open.db().get(open.of(Table.TRANSIENT), key)).map(ByteString::copyFrom);
     }
 
-    /** Removes what was pushed for a transaction, with a block. */
+    /** Removes the sets that were pushed for a transaction. */
     void remove(RocksTables open, WriteBatch batch, ByteString transaction) throws RocksDBException {
         remove(open, batch, PrivateRows.notes(transaction), note -> true);
     }
 
-    /** Removes what came when fewer blocks were here than so many, with a block. */
+    /** Removes the sets that arrived below a height of the chain. */
     void removeBelow(RocksTables open, WriteBatch batch, long height) throws RocksDBException {
         remove(open, batch, PrivateRows.notes(), note -> Long.compareUnsigned(note.height(), height) < 0);
     }
 
-    /** Removes what came before a moment, between two blocks. */
+    /** Removes the sets that arrived before a moment. Call this between two commits. */
     void removeBefore(Instant moment) {
         chain.write((open, batch) ->
                 remove(open, batch, PrivateRows.notes(), note -> note.second() < moment.getEpochSecond()));
+    }
+
+    /** A pushed set, without its bytes. */
+    record Entry(ByteString row, Space collection, long height, Instant arrival) {}
+
+    List<Entry> entries() {
+        List<Entry> entries = new ArrayList<>();
+        return chain.use(open -> {
+            TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(), (key, value) -> {
+                Note note = Note.parse(value);
+                entries.add(new Entry(
+                        ByteString.copyFrom(key),
+                        PrivateRows.collectionOfNote(key),
+                        note.height(),
+                        Instant.ofEpochSecond(note.second())));
+            });
+            return entries;
+        });
+    }
+
+    Optional<ByteString> set(Entry entry) {
+        return chain.use(open -> Optional.ofNullable(TableRows.get(
+                        open, Table.TRANSIENT, PrivateRows.pushed(entry.row().toByteArray()))))
+                .map(UnsafeByteOperations::unsafeWrap);
+    }
+
+    void remove(RocksTables open, WriteBatch batch, Entry entry) throws RocksDBException {
+        remove(open, batch, entry.row().toByteArray(), note -> true);
     }
 
     private void remove(RocksTables open, WriteBatch batch, byte[] start, Predicate<Note> which)

@@ -15,6 +15,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,7 @@ final class Validation implements BlockWriter {
     private final ChannelId channel;
     private final ChainStore chain;
     private final ValidationSettings settings;
-    private final @Nullable TransientStore pushed;
+    private final @Nullable PrivateTables privateTables;
     private volatile RocksStateStore state;
     private final ClaimComparison claims;
     private final TransactionCounts counts;
@@ -62,6 +63,7 @@ final class Validation implements BlockWriter {
             ChainStore chain,
             ValidationSettings settings,
             Meters meters,
+            Supplier<Instant> clock,
             Consumer<List<ValidatedBlock>> listener) {
         this.claims =
                 new ClaimComparison(channel, meters.counter("ledger_verdict_differences", "channel", channel.name()));
@@ -69,7 +71,8 @@ final class Validation implements BlockWriter {
         this.channel = channel;
         this.chain = chain;
         this.settings = settings;
-        this.pushed = settings.privateData() == null ? null : new TransientStore(channel, chain, meters);
+        PrivateDataSettings privately = settings.privateData();
+        this.privateTables = privately == null ? null : new PrivateTables(channel, chain, privately, meters, clock);
         this.state = openState();
         this.listener = listener;
         this.judged = chain.judgedHeight();
@@ -79,8 +82,8 @@ final class Validation implements BlockWriter {
 
     /** Goes on with what is on the disk, after the chain's store was opened anew. */
     void recover() {
-        if (pushed != null) {
-            pushed.count();
+        if (privateTables != null) {
+            privateTables.count();
         }
         state = openState();
         judged = chain.judgedHeight();
@@ -90,11 +93,7 @@ final class Validation implements BlockWriter {
     }
 
     private RocksStateStore openState() {
-        PrivateDataSettings privately = settings.privateData();
-        return pushed == null || privately == null
-                ? new RocksStateStore(chain)
-                : new RocksStateStore(
-                        chain, (open, batch, block) -> new PrivateCommit(open, batch, block, privately).add(pushed));
+        return privateTables == null ? new RocksStateStore(chain) : new RocksStateStore(chain, privateTables::commit);
     }
 
     private BlockValidator begin() {
@@ -132,17 +131,14 @@ final class Validation implements BlockWriter {
      * The private data of the channel; null if none is kept.
      *
      * @param height number of blocks that are durable
-     * @param clock says when it is too old
+     * @param clock runs the upkeep
      */
     @Nullable
     ChannelPrivateData privateData(LongSupplier height, Scheduler clock) {
-        return pushed == null || settings.privateData() == null
+        return privateTables == null
                 ? null
                 : new ChannelPrivateData(
-                        channel,
-                        chain,
-                        pushed,
-                        settings.privateData().organisation(),
+                        privateTables,
                         () -> new CurrentState(state, validator.rules().config(), obstacle),
                         height,
                         clock);

@@ -45,7 +45,8 @@ record BuiltInPolicies(ChannelConfig config) {
                 ofOrganisation(mspId).orElse(ByteString.EMPTY),
                 SignaturePolicy.outOf(1, List.of(member(mspId.toStringUtf8()))),
                 0,
-                0);
+                0,
+                false);
     }
 
     private Optional<ByteString> named(String policy) {

@@ -9,6 +9,7 @@ import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.ledger.update.Updates;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
@@ -66,7 +67,11 @@ public final class CollectionHistory {
      * @param definition as {@link Change} has it
      */
     public static Optional<Definition.Collection> find(ByteString definition, Space collection) {
-        return Optional.ofNullable(StoredDefinitions.collections(definition, ByteString.EMPTY, collection.namespace())
-                .get(collection.collection()));
+        return Optional.ofNullable(all(definition, collection.namespace()).get(collection.collection()));
+    }
+
+    /** All collections in an entry of the history, by name. */
+    public static Map<ByteString, Definition.Collection> all(ByteString definition, ByteString chaincode) {
+        return StoredDefinitions.collections(definition, ByteString.EMPTY, chaincode);
     }
 }

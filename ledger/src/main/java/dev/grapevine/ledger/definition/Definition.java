@@ -26,8 +26,21 @@ public record Definition(
      * @param membership whose peers may have the data: those whose signature alone satisfies this
      * @param copies how many other peers an endorser gives the data to, at most
      * @param blocksToLive blocks after which a key is removed, unsigned; 0 for never
+     * @param memberOnlyRead whether only clients that satisfy the member policy may read the data
      */
-    public record Collection(ByteString policy, SignaturePolicyEnvelope membership, int copies, long blocksToLive) {
+    public record Collection(
+            ByteString policy,
+            SignaturePolicyEnvelope membership,
+            int copies,
+            long blocksToLive,
+            boolean memberOnlyRead) {
+
+        /** Number of the block that removes a set of this block, unsigned; 0 for never. */
+        public long expiry(long block) {
+            long due = block + blocksToLive + 1;
+            return blocksToLive != 0 && Long.compareUnsigned(due, block) > 0 ? due : 0;
+        }
+
         /** The principals of the member policy; a peer that matches any of them is a member. */
         public List<MSPPrincipal> members() {
             return membership.getIdentitiesList();

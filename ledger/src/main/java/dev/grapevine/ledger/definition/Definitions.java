@@ -109,7 +109,8 @@ public final class Definitions {
         return find(collection.namespace()).flatMap(definition -> explicit(definition, collection));
     }
 
-    private static boolean isOfOrganisation(Space collection) {
+    /** Whether a collection is the implicit one of an organisation. */
+    public static boolean isOfOrganisation(Space collection) {
         return collection.collection().startsWith(OF_ORGANISATION);
     }
 

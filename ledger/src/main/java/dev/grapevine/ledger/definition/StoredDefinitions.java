@@ -134,7 +134,8 @@ record StoredDefinitions(WorldState state) {
                                             : policy,
                                     collection.getMemberOrgsPolicy().getSignaturePolicy(),
                                     collection.getMaximumPeerCount(),
-                                    collection.getBlockToLive()));
+                                    collection.getBlockToLive(),
+                                    collection.getMemberOnlyRead()));
                 }
             }
             return collections;

@@ -5,20 +5,22 @@ import dev.grapevine.crypto.FieldCursor;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 
 /** The private data that one transaction wrote to one collection: a serialised kvrwset.KVRWSet, whose bytes stay as they came. */
 public final class PrivateSet {
+    /** A set whose keys have all been purged. */
+    public static final PrivateSet EMPTY = read(ByteString.EMPTY).orElseThrow();
+
     private final ByteString bytes;
     private final List<Write> writes;
-    /** Of the keys whose metadata was written, in their order. */
+    /** Hashes of the keys whose metadata was written, in their order. */
     private final List<ByteString> metadataKeys;
 
     /**
@@ -32,10 +34,6 @@ public final class PrivateSet {
         private static Write of(KeyAccess.Write plain) {
             ByteString value = plain.isDeletion() ? ByteString.EMPTY : plain.value();
             return new Write(Sha256.of(plain.key()), plain.key(), value, Sha256.of(value));
-        }
-
-        private boolean fits(KeyAccess.Write hashed) {
-            return value.isEmpty() ? hashed.isDeletion() : valueHash.equals(hashed.value());
         }
 
         @Override
@@ -57,7 +55,7 @@ public final class PrivateSet {
         return KeyAccess.ofPrivate(bytes).map(access -> new PrivateSet(bytes, access));
     }
 
-    /** As it is given to others. */
+    /** The set as other peers get it. */
     public ByteString bytes() {
         return bytes;
     }
@@ -73,30 +71,20 @@ public final class PrivateSet {
         return all;
     }
 
-    /** Whether it is what a transaction says of it, write by write: those who have endorsed that need not be honest. */
-    public boolean fits(KeyAccess hashes) {
-        Map<ByteString, KeyAccess.Write> expected = new HashMap<>();
-        hashes.writes().forEach(write -> expected.put(write.key(), write));
-        return writes.size() == hashes.writes().size()
-                && writes.stream()
-                        .allMatch(write ->
-                                expected.containsKey(write.keyHash()) && write.fits(expected.get(write.keyHash())));
-    }
-
-    /** The same without all that names certain keys, which are given by their hashes. */
-    public PrivateSet without(Set<ByteString> purged) {
+    /** The same set with nothing but the writes of certain keys, which are given by their hashes. */
+    public PrivateSet only(Predicate<ByteString> kept) {
         Iterator<ByteString> written = writes.stream().map(Write::keyHash).iterator();
         Iterator<ByteString> described = metadataKeys.iterator();
         List<ByteString> rest = new ArrayList<>();
         FieldCursor fields = new FieldCursor(bytes);
         while (fields.next()) {
-            boolean goes = fields.wireType() == FieldCursor.BYTES
+            boolean stays = fields.wireType() == FieldCursor.BYTES
                     && switch (fields.number()) {
-                        case KVRWSet.WRITES_FIELD_NUMBER -> purged.contains(written.next());
-                        case KVRWSet.METADATA_WRITES_FIELD_NUMBER -> purged.contains(described.next());
+                        case KVRWSet.WRITES_FIELD_NUMBER -> kept.test(written.next());
+                        case KVRWSet.METADATA_WRITES_FIELD_NUMBER -> kept.test(described.next());
                         default -> false;
                     };
-            if (!goes) {
+            if (stays) {
                 rest.add(fields.field());
             }
         }

@@ -80,14 +80,17 @@ public final class Simulator implements AutoCloseable {
         StateEntry hash = moment.get(collection, Sha256.of(key));
         PrivateValue value = hash == null ? null : moment.privateValue(collection, key);
         if (hash != null && (value == null || !value.version().equals(hash.version()))) {
-            throw new EndorsementException(
-                    "private data matching public hash version is not available. Public hash version = "
-                            + text(hash.version()) + ", Private data version = "
-                            + (value == null ? "<nil>" : text(value.version())));
+            throw new EndorsementException(notAvailable(hash.version(), value == null ? null : value.version()));
         }
         readHash(collection, key);
         of(collection).readValue();
         return value == null ? ByteString.EMPTY : value.value();
+    }
+
+    /** Fabric's words for a private value that this peer lacks, which applications and libraries look for. */
+    public static String notAvailable(Height ofHash, @Nullable Height ofValue) {
+        return "private data matching public hash version is not available. Public hash version = " + text(ofHash)
+                + ", Private data version = " + (ofValue == null ? "<nil>" : text(ofValue));
     }
 
     private static String text(Height version) {

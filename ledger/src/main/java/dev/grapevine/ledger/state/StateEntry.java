@@ -18,4 +18,10 @@ public record StateEntry(ByteString value, ByteString metadata, Height version) 
     public boolean isDeletion() {
         return value.isEmpty();
     }
+
+    /** Without the value, which may be private. */
+    @Override
+    public String toString() {
+        return value.size() + " bytes at " + version;
+    }
 }

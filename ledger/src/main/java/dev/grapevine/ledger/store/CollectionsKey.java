@@ -17,6 +17,11 @@ public final class CollectionsKey {
         return PREFIX.concat(chaincode).concat(SUFFIX).concat(ByteString.copyFrom(descending));
     }
 
+    /** The block of an entry. */
+    public static long block(byte[] key) {
+        return ~ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
+    }
+
     /** Whether two entries are of the same chaincode. */
     public static boolean areOfOneChaincode(byte[] key, byte[] other) {
         return key.length == other.length

@@ -1,27 +1,51 @@
 package dev.grapevine.ledger.chain;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
+import dev.grapevine.ledger.privatedata.MissingCount;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.Receipt;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.snapshot.LastBlock;
+import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.snapshot.SnapshotLoader;
+import dev.grapevine.ledger.snapshot.SnapshotWriter;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.proto.Meters;
+import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.RecordingMeters;
+import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.VirtualTime;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockData;
+import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
@@ -44,32 +68,34 @@ final class PrivateDataChannel implements AutoCloseable {
 
     private static final long MAX_BYTES = 32 << 20;
 
-    private final ChainStore chain;
-    private final RocksStateStore store;
-    private final ChannelPrivateData data;
-    private final HandmadeChannel channel;
+    final ChainStore chain;
+    final RocksStateStore store;
+    final ChannelPrivateData data;
+    final RecordingMeters meters = new RecordingMeters();
+    /** The transactions of each block that was committed since the channel was opened. */
+    final List<Envelope[]> blocks = new ArrayList<>();
+
+    private HandmadeChannel channel;
     private final VirtualTime time = new VirtualTime(1);
     private final VirtualTime.Node clock = time.newNode();
     private long definitions;
 
     /** Begins the channel, or goes on with what is in the folder: the same transactions then have the same ids. */
     PrivateDataChannel(Path folder, int retention) {
+        this(folder, new PrivateDataSettings(new MspId(ORG1), retention), true);
+    }
+
+    /** @param notes false for a ledger as the versions wrote it that kept no private data */
+    PrivateDataChannel(Path folder, PrivateDataSettings settings, boolean notes) {
         chain = ChainStore.open(HandmadeChannel.NAME, folder.resolve("chain"));
-        TransientStore pushed = new TransientStore(HandmadeChannel.NAME, chain, Meters.NONE);
-        PrivateDataSettings settings = new PrivateDataSettings(new MspId(ORG1), retention);
-        store = new RocksStateStore(
-                chain, (open, batch, block) -> new PrivateCommit(open, batch, block, settings).add(pushed));
+        PrivateTables tables = new PrivateTables(HandmadeChannel.NAME, chain, settings, meters, clock::wallTime);
+        store = notes ? new RocksStateStore(chain, tables::commit) : new RocksStateStore(chain);
         channel = new HandmadeChannel(store, StateDatabase.LEVELDB);
         data = new ChannelPrivateData(
-                HandmadeChannel.NAME,
-                chain,
-                pushed,
-                settings.organisation(),
-                () -> new CurrentState(store, channel.config(), null),
-                channel::height,
-                clock);
+                tables, () -> new CurrentState(store, channel.config(), null), this::height, clock);
+        data.upkeep.await();
         Envelope definition = definition(
-                collection("ours", ORG1, ORG2),
+                collection("ours", ORG1, ORG2).setMemberOnlyRead(true),
                 collection("theirs", ORG2, ORG3),
                 collection("short", ORG1, ORG2).setBlockToLive(3));
         if (height() == 1) {
@@ -90,9 +116,10 @@ final class PrivateDataChannel implements AutoCloseable {
     /** Defines the collections anew, in a block of its own. */
     void define(StaticCollectionConfig.Builder... collections) {
         commit(definition(collections));
+        data.upkeep.await();
     }
 
-    private Envelope definition(StaticCollectionConfig.Builder... collections) {
+    Envelope definition(StaticCollectionConfig.Builder... collections) {
         CollectionConfigPackage all = Policies.collections(collections);
         return channel.endorsed(
                 DefinitionChanges.LIFECYCLE,
@@ -140,6 +167,7 @@ final class PrivateDataChannel implements AutoCloseable {
 
     /** Commits a block and gives the place of its first transaction. */
     Height commit(Envelope... transactions) {
+        blocks.add(transactions);
         return new Height(channel.commit(transactions).number(), 0);
     }
 
@@ -160,8 +188,7 @@ final class PrivateDataChannel implements AutoCloseable {
 
     Verdict<ChannelPrivateData.Kept> push(
             String sender, String transaction, String collection, ByteString set, long height) {
-        CompletableFuture<Verdict<ChannelPrivateData.Kept>> kept = new CompletableFuture<>();
-        data.keep(
+        return await(done -> data.keep(
                 new PushedSet(
                         ByteString.copyFromUtf8(transaction),
                         space(collection),
@@ -169,17 +196,10 @@ final class PrivateDataChannel implements AutoCloseable {
                         height,
                         ByteString.copyFromUtf8(sender),
                         clock.wallTime()),
-                (verdict, failure) -> {
-                    if (verdict == null) {
-                        kept.completeExceptionally(failure);
-                    } else {
-                        kept.complete(verdict);
-                    }
-                });
-        return kept.join();
+                done));
     }
 
-    private static Space space(String collection) {
+    static Space space(String collection) {
         return new Space(ByteString.copyFromUtf8("basic"), ByteString.copyFromUtf8(collection));
     }
 
@@ -199,7 +219,7 @@ final class PrivateDataChannel implements AutoCloseable {
                 MAX_BYTES);
     }
 
-    private static boolean satisfies(String organisation, Policy policy) {
+    static boolean satisfies(String organisation, Policy policy) {
         Signatory peer = principal -> SignaturePolicy.organisation(principal)
                 .filter(new MspId(organisation)::equals)
                 .isPresent();
@@ -221,8 +241,104 @@ final class PrivateDataChannel implements AutoCloseable {
                 .orElse("");
     }
 
+    /** Commits a transaction whose set nobody has pushed. */
+    Height writeWithout(String collection, KVRWSet set) {
+        return commit(propose(basic().writePrivate(collection, set)));
+    }
+
+    /** Writes a set in which some of the deleted keys are purged. */
+    static ChaincodeChanges purging(String collection, KVRWSet set, String... keys) {
+        ChaincodeChanges changes = basic().writePrivate(collection, set);
+        for (int index = 0; index < set.getWritesCount(); index++) {
+            changes.hashes(collection)
+                    .getHashedWritesBuilder(index)
+                    .setIsPurge(List.of(keys).contains(set.getWrites(index).getKey()));
+        }
+        return changes;
+    }
+
+    /** Commits a transaction that purges a key, without any push. */
+    Height purge(String collection, String key) {
+        return commit(propose(purging(collection, set(key, ""), key)));
+    }
+
+    static <T> T await(Consumer<BiConsumer<T, Throwable>> call) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        call.accept((answer, failure) -> {
+            if (failure == null) {
+                result.complete(answer);
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
+        return result.join();
+    }
+
+    /** Has a peer answer a request for a set. */
+    Receipt offer(String collection, Height place, KVRWSet... payloads) {
+        SetId id = new SetId(place, space(collection));
+        List<ByteString> bytes = Stream.of(payloads).map(KVRWSet::toByteString).toList();
+        return PrivateDataChannel.<Map<SetId, Receipt>>await(
+                        done -> data.offer(Map.of(id, bytes), ByteString.copyFromUtf8("peer"), done))
+                .get(id);
+    }
+
+    /** The next block is verified, with this transaction and this private data; returns the sets to ask for. */
+    List<MissingSet> verify(Proposed transaction, ByteString... attached) {
+        Block block = Block.newBuilder()
+                .setHeader(BlockHeader.newBuilder().setNumber(height()))
+                .setData(BlockData.newBuilder().addData(transaction.envelope().toByteString()))
+                .build();
+        return await(done -> data.prepare(block, List.of(attached), ByteString.copyFromUtf8("peer"), done));
+    }
+
+    /** The places of the missing sets, the newest first. The counts must agree with the list. */
+    List<Height> missing() {
+        List<Height> places = data.missing(null, Integer.MAX_VALUE).stream()
+                .map(set -> set.id().place())
+                .toList();
+        assertThat(data.missingCounts().stream().mapToLong(MissingCount::sets).sum())
+                .isEqualTo(places.size());
+        return places;
+    }
+
+    /** Gives the transactions to come other ids than those of an earlier life. */
+    PrivateDataChannel skipping(int transactions) {
+        IntStream.range(0, transactions).forEach(skipped -> channel.draft("basic", basic()));
+        definitions += transactions;
+        return this;
+    }
+
+    /** Computes the state anew. */
+    void rebuild() {
+        store.clear(0);
+        channel = new HandmadeChannel(store, StateDatabase.LEVELDB);
+        blocks.forEach(channel::commit);
+        data.upkeep.await();
+    }
+
+    /** Writes the snapshot after the last block, and returns its hash. */
+    String snapshot(Path folder) throws IOException {
+        ByteString hash = Sha256.of(ByteString.EMPTY);
+        try (StoreView view = store.view()) {
+            return SnapshotWriter.write(folder, HandmadeChannel.NAME, new LastBlock(height() - 1, hash, hash), view);
+        }
+    }
+
+    static PrivateDataChannel joinedWith(Path snapshot, Path folder) throws IOException {
+        Snapshot opened = Snapshot.open(snapshot);
+        try (ChainStore begun = ChainStore.open(
+                HandmadeChannel.NAME, Files.createDirectories(folder).resolve("chain"))) {
+            begun.begin(opened.metadata().last());
+            SnapshotLoader.load(opened, new RocksStateStore(begun), SignatureProvider.fastest());
+            begun.sync();
+        }
+        return new PrivateDataChannel(folder, 1000).skipping(2000);
+    }
+
     void pass(Duration duration) {
         time.runFor(duration);
+        data.upkeep.await();
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.hyperledger.fabric.protos.gossip.PvtDataElement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,9 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-13")
+    @Tag("case-38")
+    @Tag("case-39")
     void aPushedSetIsGivenBeforeItsTransactionIsCommittedAndAfterwards() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
         channel.push(transaction.id(), "ours", S);
@@ -75,6 +79,7 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-3")
     void aSetIsStoredOnceHoweverOftenItIsPushed() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
 
@@ -84,6 +89,8 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-5")
+    @Tag("case-6")
     void whatIsNoSetAndWhatIsOfOthersIsRefused() {
         assertThat(channel.push("tx", "ours", ByteString.copyFromUtf8("no set"))
                         .rejection()
@@ -93,6 +100,7 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-7")
     void aSetOfACollectionToComeIsGivenOnceThatIsKnown() {
         Proposed transaction = channel.propose(basic().writePrivate("new", SECRET));
         assertThat(channel.push("peer0", transaction.id(), "new", S, channel.height() + 3)
@@ -108,6 +116,7 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-9")
     void aSenderHasItsShareOfTheStore() {
         ByteString large = set("key", "x".repeat(16 << 20)).toByteString();
         for (int push = 0; push < 3; push++) {
@@ -124,6 +133,7 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-11")
     void aSetThatNoTransactionClaimsGoesAfterSomeBlocks() {
         channel.passUntil(8);
         Proposed first = channel.propose(basic().writePrivate("ours", SECRET));
@@ -159,6 +169,7 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-14")
     void ofSeveralSetsTheOneThatTheBlockNamesCounts() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
         channel.push(transaction.id(), "ours", ANOTHER);
@@ -174,6 +185,7 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-15")
     void theSetOfAnInvalidTransactionIsKeptAndChangesNothing() {
         ChaincodeChanges conflicting = basic().writePrivate("ours", SECRET).readPrivate("ours", "k1", new Height(1, 1));
         Proposed transaction = channel.propose(conflicting);
@@ -183,9 +195,11 @@ class PrivateDataTest {
 
         assertThat(only(channel.ask(ORG2, digest("ours", place)))).isEqualTo(S);
         assertThat(channel.read("ours", "k1")).isEmpty();
+        assertThat(channel.missing()).isEmpty();
     }
 
     @Test
+    @Tag("case-20")
     void aSetThatFitsTheHashAndNotTheKeysIsNotTaken() {
         ChaincodeChanges lying = basic().writePrivate("ours", SECRET);
         lying.hashes("ours").getHashedWritesBuilder(0).setValueHash(ByteString.copyFromUtf8("of something else"));
@@ -194,11 +208,15 @@ class PrivateDataTest {
 
         Height place = channel.commit(transaction);
 
+        assertThat(channel.missing()).containsExactly(place);
         assertThat(channel.ask(ORG2, digest("ours", place))).isEmpty();
         assertThat(channel.read("ours", "k1")).isEmpty();
     }
 
     @Test
+    @Tag("case-40")
+    @Tag("case-41")
+    @Tag("case-42")
     void membersAreThoseOfTodayAndThoseOfTheBlock() {
         Height early = channel.write("ours", SECRET);
         assertThat(channel.ask(ORG3, digest("ours", early))).isEmpty();
@@ -213,6 +231,7 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-43")
     void whoAsksForWhatIsNotHereIsToldSoAtOnceWhileItCommits() {
         Height place = channel.commit(channel.propose(basic().writePrivate("ours", SECRET)));
 
@@ -223,6 +242,7 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-44")
     void oneDigestDoesNotSpoilTheOthers() {
         Height place = channel.write("ours", SECRET);
         PvtDataDigest.Builder unknown = digest("ours", place).setNamespace("nobody");
@@ -232,6 +252,7 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-45")
     void anAnswerHasSoManyBytesAndWholeSets() {
         ByteString large = set("key", "x".repeat(12 << 20)).toByteString();
         for (int push = 0; push < 3; push++) {
@@ -248,6 +269,8 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-46")
+    @Tag("case-47")
     void keysAndSetsGoWhenTheirTimeIsOver() throws Exception {
         Height first = channel.write("short", SECRET);
         channel.passUntil(first.block() + 1);
@@ -267,24 +290,15 @@ class PrivateDataTest {
         assertThat(channel.read("short", "k1")).isEmpty();
     }
 
-    private static ChaincodeChanges purging(String key) {
-        ChaincodeChanges changes = basic().writePrivate("ours", set(key, ""));
-        changes.hashes("ours").getHashedWritesBuilder(0).setIsPurge(true);
-        return changes;
-    }
-
-    private Height purge(ChaincodeChanges changes, String key) {
-        Proposed transaction = channel.propose(changes);
-        channel.push(transaction.id(), "ours", set(key, "").toByteString());
-        return channel.commit(transaction);
-    }
-
     @Test
+    @Tag("case-50")
+    @Tag("case-51")
+    @Tag("case-52")
     void aPurgedKeyIsInNoSetUpToThere() throws Exception {
         Height both = channel.write("ours", set("k1", "one", "k2", "two"));
         Height alone = channel.write("ours", SECRET);
 
-        Height purge = purge(purging("k1"), "k1");
+        Height purge = channel.purge("ours", "k1");
 
         assertThat(channel.given("ours", both)).contains(set("k2", "two"));
         assertThat(only(channel.ask(ORG2, digest("ours", alone)))).isEmpty();
@@ -300,7 +314,7 @@ class PrivateDataTest {
     @Test
     void aPurgeConcernsTheTransactionsBeforeItInItsBlockAndNotThoseBehind() throws Exception {
         Proposed before = channel.propose(basic().writePrivate("ours", SECRET));
-        Proposed purge = channel.propose(purging("k1"));
+        Proposed purge = channel.propose(PrivateDataChannel.purging("ours", set("k1", ""), "k1"));
         Proposed behind = channel.propose(basic().writePrivate("ours", set("k1", "anew")));
         channel.push(before.id(), "ours", S);
         channel.push(purge.id(), "ours", set("k1", "").toByteString());
@@ -318,16 +332,20 @@ class PrivateDataTest {
     }
 
     @Test
+    @Tag("case-53")
     void anInvalidPurgeChangesNothing() throws Exception {
         Height place = channel.write("ours", SECRET);
 
-        purge(purging("k1").readPrivate("ours", "k1", null), "k1");
+        channel.commit(channel.propose(
+                PrivateDataChannel.purging("ours", set("k1", ""), "k1").readPrivate("ours", "k1", null)));
 
         assertThat(channel.given("ours", place)).contains(SECRET);
         assertThat(channel.read("ours", "k1")).isEqualTo("secret@" + place);
     }
 
     @Test
+    @Tag("case-2")
+    @Tag("case-64")
     void whatWasAcknowledgedSurvivesAKill(@TempDir Path killed, @TempDir Path libraries) throws Exception {
         KilledProcess.Life life = new KilledProcess(PushingProcess.class, libraries).live(5, killed.toString());
 

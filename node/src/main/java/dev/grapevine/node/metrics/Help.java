@@ -33,7 +33,14 @@ final class Help {
             Map.entry("ledger_appended_bytes", "Bytes of blocks written."),
             Map.entry(
                     "privdata_transient_bytes", "Bytes of private data that was pushed and waits for its transaction."),
-            Map.entry("privdata_refused", "Private data that was pushed and not taken, by reason."),
+            Map.entry("privdata_refused", "Private data that was sent and not taken, by reason."),
+            Map.entry("privdata_missing", "Sets of private data that this peer should have and lacks."),
+            Map.entry("privdata_missing_oldest_seconds", "Seconds since the lack of the oldest missing set was noted."),
+            Map.entry("privdata_late", "Sets of private data that arrived after the commit of their block."),
+            Map.entry("privdata_requests_sent", "Requests for private data sent to other peers."),
+            Map.entry(
+                    "gossip_privdata_pull_duration", "Seconds from a request until a set that it brought was stored."),
+            Map.entry("gossip_privdata_send_duration", "Seconds until the receivers of a pushed set had answered."),
             Map.entry("gossip_privdata_retrieve_duration", "Seconds to look up private data that a peer asks for."),
             Map.entry(
                     "certificate_expiration_timestamp_seconds",

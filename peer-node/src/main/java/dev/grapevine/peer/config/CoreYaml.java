@@ -72,6 +72,7 @@ public final class CoreYaml {
         private static final String STATE = GOSSIP + "state.";
         private static final String ELECTION = GOSSIP + "election.";
         private static final String PRIVATE_DATA = GOSSIP + "pvtData.";
+        private static final String PRIVATE_STORE = "ledger.pvtdataStore.";
 
         ElectionConfig election() {
             ElectionConfig fabric = ElectionConfig.defaults();
@@ -102,12 +103,25 @@ public final class CoreYaml {
 
         PrivateDataConfig privateData() {
             PrivateDataConfig fabric = PrivateDataConfig.defaults();
-            return new PrivateDataConfig(
-                    settings.flag(PRIVATE_DATA + "enabled", fabric.enabled()),
-                    settings.number(
-                            PRIVATE_DATA + "transientstoreMaxBlockRetention",
-                            fabric.transientstoreMaxBlockRetention(),
-                            1));
+            return settings.checked(
+                    () -> new PrivateDataConfig(
+                            settings.flag(PRIVATE_DATA + "enabled", fabric.enabled()),
+                            settings.number(
+                                    PRIVATE_DATA + "transientstoreMaxBlockRetention",
+                                    fabric.transientstoreMaxBlockRetention(),
+                                    1),
+                            settings.duration(PRIVATE_DATA + "pullRetryThreshold", fabric.pullRetryThreshold()),
+                            settings.flag(PRIVATE_DATA + "reconciliationEnabled", fabric.reconciliationEnabled()),
+                            settings.number(PRIVATE_DATA + "reconcileBatchSize", fabric.reconcileBatchSize(), 1),
+                            settings.duration(PRIVATE_DATA + "reconcileSleepInterval", fabric.reconcileSleepInterval()),
+                            settings.duration(
+                                    PRIVATE_STORE + "deprioritizedDataReconcilerInterval",
+                                    fabric.deprioritizedDataReconcilerInterval()),
+                            settings.flag(PRIVATE_STORE + "purgedKeyAuditLogging", fabric.purgedKeyAuditLogging()),
+                            settings.flag(
+                                    PRIVATE_DATA + "deliverImplicitCollectionsToAllReaders",
+                                    fabric.deliverImplicitCollectionsToAllReaders())),
+                    () -> fabric);
         }
 
         StateConfig state() {

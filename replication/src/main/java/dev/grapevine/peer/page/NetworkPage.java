@@ -10,9 +10,11 @@ import dev.grapevine.node.operations.Page;
 import dev.grapevine.node.operations.Pages;
 import dev.grapevine.node.operations.Reply;
 import dev.grapevine.peer.replication.BlockOrigin;
+import dev.grapevine.privdata.MissingReport;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.admin.MissingCollection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -133,9 +135,25 @@ public final class NetworkPage implements Page {
         members.put("halted", Reply.quoted(channel.halted().orElse("")));
         members.put("heights", numbers(channel.heights()));
         members.put("gone", Reply.array(channel.gone().stream().map(peer -> Reply.quoted(peer.hex()))));
+        members.put(
+                "missing_private_data", Reply.array(channel.missing().stream().map(NetworkPage::missing)));
         members.put("handed_on", numbers(channel.handedOn()));
         members.put(
                 "blocks", Reply.array(ledgers.apply(channel.id()).stream().flatMap(ledger -> newest(channel, ledger))));
+        return Reply.object(members);
+    }
+
+    private static String missing(MissingCollection collection) {
+        Map<String, String> members = new LinkedHashMap<>();
+        members.put("chaincode", Reply.quoted(collection.getChaincode()));
+        members.put("collection", Reply.quoted(collection.getCollection()));
+        members.put("sets", Long.toString(collection.getSets()));
+        members.put("age_seconds", Long.toString(collection.getAge()));
+        if (collection.hasOldest()) {
+            members.put(
+                    "oldest_block", Long.toUnsignedString(collection.getOldest().getBlock()));
+            members.put("asked", Reply.quoted(MissingReport.replies(collection.getOldest())));
+        }
         return Reply.object(members);
     }
 

@@ -7,8 +7,10 @@ import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.peer.replication.BlockOrigin;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.admin.MissingCollection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +55,7 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
      * @param gone the peers that took part and have fallen silent
      * @param origins who has brought the newest blocks, by their numbers
      * @param handedOn the newest block that this peer has handed to each other one
+     * @param missing the collections that lack private data
      */
     public record Channel(
             ChannelId id,
@@ -63,7 +66,8 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
             Map<PkiId, Long> heights,
             List<PkiId> gone,
             Map<Long, BlockOrigin> origins,
-            Map<PkiId, Long> handedOn) {
+            Map<PkiId, Long> handedOn,
+            List<MissingCollection> missing) {
         public Channel {
             heights = Map.copyOf(heights);
             gone = List.copyOf(gone);
@@ -116,6 +120,7 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
                         .filter(joined::wasLastSeenIn)
                         .toList(),
                 joined.origins(),
-                joined.handedOn());
+                joined.handedOn(),
+                joined.privateData().map(PrivateDataExchange::missing).orElse(List.of()));
     }
 }

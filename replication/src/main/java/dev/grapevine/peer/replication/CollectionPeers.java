@@ -1,21 +1,40 @@
 package dev.grapevine.peer.replication;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.privdata.ChannelMembers;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
-/** The other peers of a channel, as private data is passed on to them. */
+/** The other peers of a channel, with which private data is exchanged. */
 record CollectionPeers(GossipChannel channel, NodePorts ports) implements ChannelMembers {
     @Override
     public List<Member> all() {
         return channel.peers().stream().flatMap(this::describe).toList();
+    }
+
+    @Override
+    public ByteString self() {
+        return ports.self().serialized();
+    }
+
+    @Override
+    public Optional<ByteString> identity(PkiId peer) {
+        return ports.identities().get(peer, ports.scheduler().wallTime()).map(ValidIdentity::serialized);
+    }
+
+    @Override
+    public void send(SignedGossipMessage message, RemotePeer receiver) {
+        ports.comm().send(message, receiver);
     }
 
     @Override
@@ -36,6 +55,7 @@ record CollectionPeers(GossipChannel channel, NodePorts ports) implements Channe
                 .map(identity -> new Member(
                         peer.member().remotePeer(),
                         identity.serialized(),
-                        peer.member().isExtended()));
+                        peer.member().isExtended(),
+                        peer.ledgerHeight()));
     }
 }

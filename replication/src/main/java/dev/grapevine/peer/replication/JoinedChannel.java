@@ -1,19 +1,20 @@
 package dev.grapevine.peer.replication;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.comm.ReceivedMessage;
-import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.Election;
 import dev.grapevine.node.MemberPorts;
+import dev.grapevine.privdata.PrivateDataExchange;
+import dev.grapevine.privdata.PrivateLedger;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.BlockAttachments;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.BlockSource;
 import dev.grapevine.state.CatchUpProgress;
@@ -21,15 +22,14 @@ import dev.grapevine.state.Ledger;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.StateContext;
 import dev.grapevine.state.StateTransfer;
-import dev.grapevine.state.deliver.BlockSink;
 import dev.grapevine.state.deliver.DeliverClient;
 import dev.grapevine.state.deliver.OrderingNodes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +49,7 @@ public final class JoinedChannel {
     private final ConfigurationApplier configuration;
     private final BlockPipeline blocks;
     private final StateTransfer state;
+    private final Optional<PrivateDataWiring> privateData;
     private final VerdictComparison verdicts;
     private final DeliverClient deliver;
     private final Election election;
@@ -60,7 +61,7 @@ public final class JoinedChannel {
     private final Listeners<ChannelSettings> configurations = new Listeners<>();
     private boolean left;
 
-    JoinedChannel(PeerNode peer, ChannelSettings opened, Ledger ledger) {
+    JoinedChannel(PeerNode peer, ChannelSettings opened, Ledger ledger, @Nullable PrivateLedger privateLedger) {
         MemberPorts ports = peer.ports().member();
         this.scheduler = ports.scheduler();
         this.id = opened.channel();
@@ -82,15 +83,24 @@ public final class JoinedChannel {
                 ports.self(),
                 peer.discovery().noticesFailures(),
                 () -> isValid(peer.identities(), ports.self().pkiId()));
+        this.privateData =
+                Optional.ofNullable(privateLedger).map(stored -> PrivateDataWiring.of(peer, stored, gossip, blocks));
         this.state = new StateTransfer(
-                blocks, neighbours, !peer.settings().election().orgLeader());
+                blocks,
+                neighbours,
+                privateData.<BlockAttachments>map(wiring -> wiring).orElse(BlockAttachments.NONE),
+                !peer.settings().election().orgLeader());
         this.verdicts = new VerdictComparison(context, ports.workers(), ledger, neighbours, neighbours::name);
         this.deliver = new DeliverClient(
                 id,
                 peer.settings().deliver(),
                 peer.deliverContext(),
                 this::orderingNodes,
-                new OrderedBlocks(peer.settings().deliver().blockGossipEnabled()),
+                new OrderedBlocks(
+                        blocks,
+                        state,
+                        ledger,
+                        peer.settings().deliver().blockGossipEnabled() ? gossip::gossip : block -> {}),
                 this::yieldLeadership);
         this.election = Election.of(
                 peer.settings().election(),
@@ -125,11 +135,7 @@ public final class JoinedChannel {
         gossip.onStateMessage(this::onStateMessage);
         gossip.onStateInfo(neighbour -> state.heightAnnounced(neighbour.ledgerHeight()));
         gossip.onLeadership(message -> election.receive(message.message().getLeadershipMsg()));
-        blocks.onVerified((source, block) -> {
-            if (source == BlockSource.PROGRAM && !left) {
-                gossip.gossip(block);
-            }
-        });
+        blocks.onVerified(this::verified);
         blocks.onCommit(block -> gossip.updateLedgerHeight(ledger.height()));
         blocks.onCommit(block -> deliver.exists(block.number()));
         blocks.onCommit(commits::tell);
@@ -141,6 +147,16 @@ public final class JoinedChannel {
         configuration.onApplied(settings -> blocks.configurationApplied());
         configuration.onApplied(settings -> deliver.configurationApplied());
         configuration.onApplied(configurations::tell);
+    }
+
+    private void verified(BlockSource source, VerifiedBlock block) {
+        if (source == BlockSource.PROGRAM && !left) {
+            gossip.gossip(block);
+        } else if (source == BlockSource.ORDERING_SERVICE) {
+            orderer()
+                    .ifPresent(address -> origins.putIfAbsent(
+                            block.number(), new BlockOrigin(BlockOrigin.Way.ORDERING_SERVICE, address)));
+        }
     }
 
     private void arrived(VerifiedBlock block, PkiId from) {
@@ -160,6 +176,7 @@ public final class JoinedChannel {
         gossip.updateLedgerHeight(ledger.height());
         configuration.takeEffect(configuration.settings());
         state.start();
+        privateData().ifPresent(PrivateDataExchange::start);
         election.start();
         leaderWatch.start();
         verdicts.start();
@@ -173,6 +190,7 @@ public final class JoinedChannel {
         deliver.stop();
         blocks.stop();
         state.stop();
+        privateData().ifPresent(PrivateDataExchange::stop);
     }
 
     void leave() {
@@ -211,56 +229,6 @@ public final class JoinedChannel {
         election.yieldLeadership();
     }
 
-    /** Blocks of the ordering service go to the ledger, and to the other peers. */
-    private final class OrderedBlocks implements BlockSink {
-        private final boolean gossiped;
-
-        OrderedBlocks(boolean gossiped) {
-            this.gossiped = gossiped;
-        }
-
-        @Override
-        public long next() {
-            return state.beginStream();
-        }
-
-        @Override
-        public long height() {
-            return ledger.height();
-        }
-
-        @Override
-        public ByteString lastHash() {
-            return ledger.lastHash();
-        }
-
-        @Override
-        public boolean skips(long number) {
-            return state.isElsewhere(number);
-        }
-
-        @Override
-        public void verify(long number, ByteString block, Runnable whenHeld, Consumer<BlockVerdict> done) {
-            blocks.verify(BlockSource.ORDERING_SERVICE, number, block, whenHeld, done);
-        }
-
-        @Override
-        public void ended() {
-            state.endStream();
-        }
-
-        @Override
-        public void add(VerifiedBlock block, Runnable whenRoom) {
-            orderer()
-                    .ifPresent(address -> origins.putIfAbsent(
-                            block.number(), new BlockOrigin(BlockOrigin.Way.ORDERING_SERVICE, address)));
-            blocks.addDelivered(block, whenRoom);
-            if (gossiped) {
-                gossip.gossip(block);
-            }
-        }
-    }
-
     public ChannelId id() {
         return id;
     }
@@ -268,6 +236,11 @@ public final class JoinedChannel {
     /** The way of the channel's blocks. */
     public BlockPipeline blocks() {
         return blocks;
+    }
+
+    /** The channel's private data among peers; empty if that is switched off. */
+    public Optional<PrivateDataExchange> privateData() {
+        return privateData.map(PrivateDataWiring::exchange);
     }
 
     public Ledger ledger() {

@@ -5,9 +5,7 @@ import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
-import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.node.Member;
-import dev.grapevine.privdata.PrivateDataContext;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.privdata.PrivateLedger;
 import dev.grapevine.proto.ChannelId;
@@ -18,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A member that replicates channels. On the loop only, constructor included. */
 public final class PeerNode extends Member {
@@ -28,7 +27,6 @@ public final class PeerNode extends Member {
     private final ChannelTlsRoots tlsRoots;
     private final SharedBytes waiting;
     private final Map<ChannelId, JoinedChannel> channels = new TreeMap<>();
-    private final Map<ChannelId, PrivateDataExchange> exchanges = new TreeMap<>();
     private boolean running;
 
     /**
@@ -130,10 +128,20 @@ public final class PeerNode extends Member {
      * @throws IllegalStateException if the channel is joined already
      */
     public JoinedChannel join(ChannelSettings opened, Ledger ledger) {
+        return join(opened, ledger, null);
+    }
+
+    /**
+     * Begins to replicate a channel and, unless that is switched off, its private data.
+     *
+     * @param privateData that of the ledger; null if the ledger keeps none
+     */
+    public JoinedChannel join(ChannelSettings opened, Ledger ledger, @Nullable PrivateLedger privateData) {
         if (channel(opened.channel()).isPresent()) {
             throw new IllegalStateException("channel " + opened.channel() + " is joined already");
         }
-        JoinedChannel channel = new JoinedChannel(this, opened, ledger);
+        JoinedChannel channel =
+                new JoinedChannel(this, opened, ledger, settings.privateData().enabled() ? privateData : null);
         channels.put(opened.channel(), channel);
         if (running) {
             begin(channel);
@@ -141,40 +149,14 @@ public final class PeerNode extends Member {
         return channel;
     }
 
-    /**
-     * Begins to replicate a channel and, unless that is switched off, keeps and gives private data of it.
-     *
-     * @param privateData that of the ledger
-     */
-    public JoinedChannel join(ChannelSettings opened, Ledger ledger, PrivateLedger privateData) {
-        JoinedChannel channel = join(opened, ledger);
-        if (settings.privateData().enabled()) {
-            GossipChannel gossip = gossipChannel(opened.channel()).orElseThrow();
-            NodePorts services = gossip().ports();
-            PrivateDataContext context = new PrivateDataContext(
-                    opened.channel(),
-                    services.scheduler(),
-                    services.workers(),
-                    services.crypto(),
-                    services.meters(),
-                    services.rejections());
-            PrivateDataExchange exchange =
-                    new PrivateDataExchange(context, privateData, new CollectionPeers(gossip, services));
-            exchanges.put(opened.channel(), exchange);
-            gossip.onPrivateData(exchange::handle);
-        }
-        return channel;
-    }
-
     /** The private data of a channel among peers; empty if that is switched off. */
     public Optional<PrivateDataExchange> privateData(ChannelId id) {
-        return Optional.ofNullable(exchanges.get(id));
+        return channel(id).flatMap(JoinedChannel::privateData);
     }
 
     /** Leaves a channel; nothing happens if it is not joined. */
     public void leave(ChannelId id) {
         JoinedChannel channel = channels.get(id);
-        exchanges.remove(id);
         if (channel != null && !channel.hasLeft()) {
             channel.leave();
             shareData(id, channel::hasPeer, false);

@@ -13,6 +13,7 @@ import dev.grapevine.proto.admin.AdminResponse;
 import dev.grapevine.proto.admin.CatchUp;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.services.AccessControl;
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
 /** {@code grapevine.admin.Admin}: what may be asked for and Fabric has no call for: administrators act, readers look. */
 public final class AdminService extends MemberAdmin {
     private static final Logger log = LoggerFactory.getLogger(AdminService.class);
+    private static final int MAX_LISTED_SETS = 10_000;
 
     private final ServedChannels channels;
     private final ChannelAdministration administration;
@@ -94,6 +96,31 @@ public final class AdminService extends MemberAdmin {
         } catch (IllegalStateException impossible) {
             refuse(client, Status.FAILED_PRECONDITION, String.valueOf(impossible.getMessage()));
         }
+    }
+
+    @Override
+    public void usePrivateData(SignedAdminRequest signed, StreamObserver<MissingPrivateData> client) {
+        admit(signed, AdminRequest::hasPrivateDataUse, "for missing private data", client)
+                .map(AdminRequest::getPrivateDataUse)
+                .ifPresent(use -> {
+                    Optional<ServedChannel> channel = channels.find(use.getChannel());
+                    if (channel.isEmpty()) {
+                        refuse(client, Status.NOT_FOUND, notHere(use.getChannel()));
+                        return;
+                    }
+                    int limit = (int) Math.min(Integer.toUnsignedLong(use.getLimit()), MAX_LISTED_SETS);
+                    administration
+                            .missingPrivateData(channel.get().id(), use.getReconcile(), limit)
+                            .ifPresentOrElse(
+                                    missing -> {
+                                        client.onNext(missing);
+                                        client.onCompleted();
+                                    },
+                                    () -> refuse(
+                                            client,
+                                            Status.FAILED_PRECONDITION,
+                                            "private data is switched off here: peer.gossip.pvtData.enabled is false"));
+                });
     }
 
     private void leave(String name, StreamObserver<AdminResponse> client) {

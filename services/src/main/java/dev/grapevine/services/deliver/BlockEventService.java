@@ -12,10 +12,11 @@ import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 import org.hyperledger.fabric.protos.peer.DeliverResponse;
 
-/** {@code protos.Deliver}: blocks and filtered blocks as they are committed. */
+/** {@code protos.Deliver}: blocks, filtered blocks and blocks with private data as they are committed. */
 public final class BlockEventService extends DeliverGrpc.DeliverImplBase {
     private final DeliverService<DeliverResponse> blocks;
     private final DeliverService<DeliverResponse> filteredBlocks;
+    private final Optional<DeliverService<DeliverResponse>> blocksWithPrivateData;
     private final Supplier<ByteString> clientCertificateHash;
 
     /**
@@ -23,11 +24,13 @@ public final class BlockEventService extends DeliverGrpc.DeliverImplBase {
      *
      * @param chains the chains to whole blocks of which {@code event/Block} gives access
      * @param filteredChains the same chains with {@code event/FilteredBlock}
+     * @param privateData makes the responses of {@code DeliverWithPrivateData}; empty if private data is switched off
      * @param clientCertificateHash the hash of the TLS certificate of the call at hand
      */
     public BlockEventService(
             Function<String, Optional<DeliverChain>> chains,
             Function<String, Optional<DeliverChain>> filteredChains,
+            Optional<PrivateDataResponses> privateData,
             DeliverService.Limits limits,
             Executor executor,
             Supplier<ByteString> clientCertificateHash) {
@@ -38,6 +41,8 @@ public final class BlockEventService extends DeliverGrpc.DeliverImplBase {
                 responses(block -> DeliverResponse.newBuilder().setFilteredBlock(FilteredBlocks.of(block))),
                 limits,
                 executor);
+        this.blocksWithPrivateData =
+                privateData.map(responses -> new DeliverService<>(chains, responses, limits, executor));
         this.clientCertificateHash = clientCertificateHash;
     }
 
@@ -67,8 +72,11 @@ public final class BlockEventService extends DeliverGrpc.DeliverImplBase {
 
     @Override
     public StreamObserver<Envelope> deliverWithPrivateData(StreamObserver<DeliverResponse> client) {
+        if (blocksWithPrivateData.isPresent()) {
+            return blocksWithPrivateData.get().serve(client, clientCertificateHash);
+        }
         client.onError(io.grpc.Status.UNIMPLEMENTED
-                .withDescription("this peer gives no private data to clients; use Deliver, or ask a peer that endorses")
+                .withDescription("private data is switched off on this peer; use Deliver, or ask another peer")
                 .asRuntimeException());
         return new IgnoredRequests();
     }

@@ -1,6 +1,8 @@
 package dev.grapevine.services.deliver;
 
+import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.chain.ChannelPrivateData;
 import dev.grapevine.proto.Rejection;
 import java.time.Instant;
 import java.util.Optional;
@@ -39,4 +41,14 @@ public interface DeliverChain {
 
     /** When the client's certificate expires; empty if that cannot be told. */
     Optional<Instant> expiry(SignedData seek);
+
+    /** The private data of the chain; empty if none is kept. */
+    default Optional<ChannelPrivateData> privateData() {
+        return Optional.empty();
+    }
+
+    /** Whether a client that may read satisfies the member policy of a collection. */
+    default boolean satisfies(SignedData client, Policy members) {
+        return false;
+    }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.services.deliver;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.policy.SignedData;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
@@ -21,11 +22,29 @@ import org.hyperledger.fabric.protos.common.Status;
  */
 public record DeliverService<R>(
         Function<String, Optional<DeliverChain>> chains, Responses<R> responses, Limits limits, Executor executor) {
+    /** The wait of one block for a part of its response. */
+    public interface Hold extends AutoCloseable {
+        boolean isOver();
+
+        @Override
+        void close();
+    }
+
     /** Makes the response messages of one gRPC service. */
     public interface Responses<R> {
         R status(Status status);
 
         R block(Block block);
+
+        /** The response for one client, where not all get the same. */
+        default R block(Block block, DeliverChain chain, SignedData client) {
+            return block(block);
+        }
+
+        /** Holds a block back while a part of its response is still to come; {@code wake} is run when the hold is over. */
+        default Optional<Hold> hold(long number, DeliverChain chain, SignedData client, Runnable wake) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -42,6 +42,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
     private long next;
     private @Nullable AuthorisedReader reader;
     private @Nullable Runnable unsubscribe;
+    private DeliverService.@Nullable Hold hold;
     private boolean ended;
 
     DeliverSession(
@@ -174,12 +175,19 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
         if (!range.failIfNotReady() && Long.compareUnsigned(next, chain.settledHeight()) >= 0) {
             return false;
         }
+        if (hold == null) {
+            hold = responses.hold(next, chain, current.signed(), this::wake).orElse(null);
+        }
+        if (hold != null && !hold.isOver()) {
+            return false;
+        }
+        endHold();
         if (reader == null || !reader.mayStay()) {
             end(Status.FORBIDDEN);
             return false;
         }
-        client.onNext(
-                responses.block(SeekContent.of(chain.block(next), current.info().getContentType())));
+        client.onNext(responses.block(
+                SeekContent.of(chain.block(next), current.info().getContentType()), chain, current.signed()));
         next++;
         if (next == 0 || range.isBeyond(next)) {
             finishSeek();
@@ -205,8 +213,16 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
         }
     }
 
+    private void endHold() {
+        if (hold != null) {
+            hold.close();
+            hold = null;
+        }
+    }
+
     private void close() {
         seek = null;
+        endHold();
         Runnable subscription = unsubscribe;
         if (subscription != null) {
             unsubscribe = null;

@@ -6,11 +6,14 @@ import static dev.grapevine.services.endorser.SystemChaincode.success;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.chain.ChannelPrivateData;
 import dev.grapevine.ledger.chain.ChannelState;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyChanges;
 import dev.grapevine.proto.state.KeyState;
@@ -21,6 +24,7 @@ import dev.grapevine.services.ServedChannels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /**
@@ -30,6 +34,9 @@ import org.hyperledger.fabric.protos.peer.Response;
 record StateChaincode(ServedChannels channels, AccessControl access) implements SystemChaincode {
     static final String NAME = "grapevine";
 
+    private static final String FUNCTIONS =
+            "no such function: there are GetState CHAINCODE KEY, GetStateByRange CHAINCODE START END, GetHistoryForKey CHAINCODE KEY,"
+                    + " GetPrivateData, GetPrivateDataEntry and GetPrivateDataHash CHAINCODE COLLECTION KEY, and GetPrivateDataByRange CHAINCODE COLLECTION START END";
     /** Most keys or changes in an answer. */
     private static final int LIMIT = 1000;
     /** No more is added to an answer of so many bytes: clients refuse 4 MiB. */
@@ -49,7 +56,9 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
                     + refusal.get().detail() + "]");
         }
         try {
-            return query(function, channel.get(), proposal.arguments());
+            return function.startsWith("GetPrivateData")
+                    ? queryPrivate(function, channel.get(), proposal.arguments(), proposal.creator())
+                    : query(function, channel.get(), proposal.arguments());
         } catch (IllegalStateException noState) {
             return error(String.valueOf(noState.getMessage()));
         }
@@ -63,25 +72,76 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
                         .map(StateEntry::value)
                         .orElse(ByteString.EMPTY));
             case "GetStateByRange/3" ->
-                success(range(channel.state(), arguments.get(1), arguments.get(2), arguments.get(3))
+                success(keys(channel.state()
+                                .range(arguments.get(1), arguments.get(2), arguments.get(3), LIMIT, MAX_BYTES))
                         .toByteString());
             case "GetHistoryForKey/2" ->
                 success(history(channel.state(), arguments.get(1), arguments.get(2))
                         .toByteString());
-            default ->
-                error("no such function: there are GetState CHAINCODE KEY, GetStateByRange CHAINCODE START END and"
-                        + " GetHistoryForKey CHAINCODE KEY");
+            default -> error(FUNCTIONS);
         };
     }
 
-    private static KeyStates range(ChannelState state, ByteString chaincode, ByteString start, ByteString end) {
+    /** No chaincode is there to decide who may read, so values go to members of the collection only, whatever {@code memberOnlyRead} says. */
+    private static Response queryPrivate(
+            String function, ServedChannel channel, List<ByteString> arguments, SignedData caller) {
+        if (arguments.size() != (function.equals("GetPrivateDataByRange") ? 5 : 4)) {
+            return error(FUNCTIONS);
+        }
+        Space collection = new Space(arguments.get(1), arguments.get(2));
+        ByteString key = arguments.get(3);
+        ChannelState state = channel.state();
+        ChannelPrivateData data = channel.ledger()
+                .privateData()
+                .filter(kept -> kept.exists(collection))
+                .orElseThrow(() -> new IllegalStateException(
+                        "chaincode '" + arguments.get(1).toStringUtf8() + "' has no collection '"
+                                + arguments.get(2).toStringUtf8() + "'"));
+        if (!function.equals("GetPrivateDataHash")
+                && !data.isMember(collection, members -> channel.satisfies(caller, members))) {
+            return error("access denied: only members of collection '"
+                    + arguments.get(2).toStringUtf8() + "' may read it");
+        }
+        return switch (function) {
+            case "GetPrivateDataHash" ->
+                success(state.get(collection, Sha256.of(key))
+                        .map(StateEntry::value)
+                        .orElse(ByteString.EMPTY));
+            case "GetPrivateData" ->
+                success(read(channel, collection, key)
+                        .map(found -> found.entry().value())
+                        .orElse(ByteString.EMPTY));
+            case "GetPrivateDataEntry" ->
+                success(keys(read(channel, collection, key).stream().toList()).toByteString());
+            case "GetPrivateDataByRange" ->
+                success(keys(data.range(collection, key, arguments.get(4), LIMIT, MAX_BYTES))
+                        .toByteString());
+            default -> error(FUNCTIONS);
+        };
+    }
+
+    private static Optional<ChannelState.KeyedEntry> read(ServedChannel channel, Space collection, ByteString key) {
+        try {
+            return channel.readable()
+                    .getPrivate(
+                            collection.namespace().toStringUtf8(),
+                            collection.collection().toStringUtf8(),
+                            key.toStringUtf8())
+                    .join()
+                    .map(found -> new ChannelState.KeyedEntry(
+                            key, new StateEntry(found.value(), ByteString.EMPTY, found.version())));
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof IllegalStateException lacking ? lacking : e;
+        }
+    }
+
+    private static KeyStates keys(List<ChannelState.KeyedEntry> entries) {
         KeyStates.Builder found = KeyStates.newBuilder();
-        state.range(chaincode, start, end, LIMIT, MAX_BYTES)
-                .forEach(next -> found.addKeys(KeyState.newBuilder()
-                        .setKeyBytes(next.key())
-                        .setValue(next.entry().value())
-                        .setBlock(next.entry().version().block())
-                        .setTransaction(next.entry().version().transaction())));
+        entries.forEach(next -> found.addKeys(KeyState.newBuilder()
+                .setKeyBytes(next.key())
+                .setValue(next.entry().value())
+                .setBlock(next.entry().version().block())
+                .setTransaction(next.entry().version().transaction())));
         return found.build();
     }
 

@@ -64,7 +64,7 @@ class BlockEventServiceTest {
         Function<String, Optional<DeliverChain>> chains =
                 name -> name.equals("lab") ? Optional.of(chain) : Optional.empty();
         DeliverService.Limits limits = new DeliverService.Limits(Clock.fixed(NOW, ZoneOffset.UTC), WINDOW, boundToTls);
-        return new Loopback(new BlockEventService(chains, chains, limits, executor, () -> TLS_HASH));
+        return new Loopback(new BlockEventService(chains, chains, Optional.empty(), limits, executor, () -> TLS_HASH));
     }
 
     @AfterEach

@@ -133,6 +133,7 @@ final class Clients {
         BlockEventService service = new BlockEventService(
                 name -> Optional.of(chain),
                 name -> Optional.of(chain),
+                Optional.empty(),
                 new DeliverService.Limits(CLOCK, WINDOW, false),
                 Runnable::run,
                 () -> ByteString.EMPTY);
@@ -176,6 +177,7 @@ final class Clients {
             BlockEventService service = new BlockEventService(
                     name -> Optional.of(channel),
                     name -> Optional.of(channel),
+                    Optional.empty(),
                     new DeliverService.Limits(CLOCK, WINDOW, false),
                     Runnable::run,
                     () -> ByteString.EMPTY);

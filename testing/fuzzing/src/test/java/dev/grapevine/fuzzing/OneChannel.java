@@ -5,6 +5,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.Leadership;
@@ -49,6 +50,11 @@ final class OneChannel implements ChannelAdministration, AccessControl {
     @Override
     public CompletableFuture<Verdict<ChannelId>> join(Path snapshot) {
         return CompletableFuture.completedFuture(Verdict.rejected("joined-already", "joined already"));
+    }
+
+    @Override
+    public Optional<MissingPrivateData> missingPrivateData(ChannelId id, boolean reconcile, int limit) {
+        return Optional.empty();
     }
 
     @Override

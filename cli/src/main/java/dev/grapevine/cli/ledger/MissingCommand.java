@@ -1,0 +1,104 @@
+package dev.grapevine.cli.ledger;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.channel.ChannelOption;
+import dev.grapevine.cli.client.AdminClient;
+import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.privdata.MissingReport;
+import dev.grapevine.proto.admin.MissingCollection;
+import dev.grapevine.proto.admin.MissingPrivateData;
+import dev.grapevine.proto.admin.MissingSetStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows the private data that a node lacks. */
+@Command(
+        name = "missing",
+        description = {
+            "Show the private data that a node should have and lacks: since when, which peers it has asked, and what they said.",
+            "Only for administrators of its organisation. The exit code is 1 if anything is missing."
+        },
+        mixinStandardHelpOptions = true)
+final class MissingCommand implements Callable<Integer> {
+    private static final int MAX_LIMIT = 10_000;
+
+    @Mixin
+    private ConnectionOptions node;
+
+    @Mixin
+    private ChannelOption channel;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "20",
+            description = "List so many sets one by one, the newest first (${DEFAULT-VALUE}).")
+    private int limit;
+
+    @Override
+    public Integer call() {
+        if (limit < 0 || limit > MAX_LIMIT) {
+            throw new WrongUsage("--limit must be between 0 and " + MAX_LIMIT);
+        }
+        MissingPrivateData missing =
+                node.ask(connection -> new AdminClient(connection).privateData(channel.name(), false, limit));
+        ObjectNode json = Json.object().put("channel", channel.name());
+        List<String> lines = new ArrayList<>();
+        ArrayNode collections = json.putArray("collections");
+        for (MissingCollection collection : missing.getCollectionsList()) {
+            collections
+                    .addObject()
+                    .put("chaincode", collection.getChaincode())
+                    .put("collection", collection.getCollection())
+                    .put("sets", collection.getSets())
+                    .put("age_seconds", collection.getAge());
+            lines.add("collection %s of %s: %d missing, the oldest for %d min"
+                    .formatted(
+                            collection.getCollection(),
+                            collection.getChaincode(),
+                            collection.getSets(),
+                            collection.getAge() / 60));
+        }
+        ArrayNode sets = json.putArray("sets");
+        for (MissingSetStatus set : missing.getSetsList()) {
+            sets.add(json(set));
+            lines.add("%d:%d\t%s/%s\tsince %s\t%s"
+                    .formatted(
+                            set.getBlock(),
+                            set.getTransaction(),
+                            set.getChaincode(),
+                            set.getCollection(),
+                            Instant.ofEpochSecond(set.getSince()),
+                            MissingReport.replies(set)));
+        }
+        node.print(
+                json,
+                lines.isEmpty()
+                        ? "no private data of " + channel.name() + " is missing"
+                        : String.join(System.lineSeparator(), lines));
+        return lines.isEmpty() ? 0 : 1;
+    }
+
+    private static ObjectNode json(MissingSetStatus set) {
+        ObjectNode json = Json.object()
+                .put("block", set.getBlock())
+                .put("transaction", set.getTransaction())
+                .put("transaction_id", set.getTransactionId())
+                .put("chaincode", set.getChaincode())
+                .put("collection", set.getCollection())
+                .put("since", Instant.ofEpochSecond(set.getSince()).toString())
+                .put("unobtainable", set.getUnobtainable());
+        ArrayNode asked = json.putArray("asked");
+        set.getRepliesList()
+                .forEach(reply -> asked.addObject().put("peer", reply.getPeer()).put("reply", reply.getReply()));
+        return json;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.grapevine.ledger.chain;
+
+import static dev.grapevine.ledger.chain.PrivateDataChannel.ORG1;
+import static dev.grapevine.ledger.chain.PrivateDataChannel.ORG2;
+import static dev.grapevine.ledger.chain.PrivateDataChannel.ORG3;
+import static dev.grapevine.ledger.chain.PrivateDataChannel.SECRET;
+import static dev.grapevine.ledger.chain.PrivateDataChannel.basic;
+import static dev.grapevine.ledger.chain.PrivateDataChannel.collection;
+import static dev.grapevine.ledger.chain.PrivateDataChannel.set;
+import static dev.grapevine.ledger.chain.PrivateDataChannel.space;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.ledger.privatedata.Receipt;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.MspId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sets of old blocks become missing when the organisation is admitted, after a snapshot, and after an upgrade. */
+class OldSetsTest {
+    @TempDir
+    Path folder;
+
+    private PrivateDataChannel channel;
+
+    @BeforeEach
+    void open() {
+        channel = new PrivateDataChannel(folder, 1000);
+    }
+
+    @AfterEach
+    void close() {
+        channel.close();
+    }
+
+    @Test
+    @Tag("case-18")
+    @Tag("case-36")
+    void aNewMemberLacksAllOldSetsEvenThoseOfTheBlockThatAdmitsIt() {
+        Height early = channel.writeWithout("theirs", SECRET);
+        assertThat(channel.missing()).isEmpty();
+        KVRWSet last = set("k2", "two");
+
+        Height same = channel.commit(
+                channel.propose(basic().writePrivate("theirs", last)).envelope(),
+                channel.definition(collection("theirs", ORG1, ORG2)));
+        channel.data.upkeep.await();
+
+        assertThat(channel.missing()).containsExactly(same, early);
+        channel.offer("theirs", early, SECRET);
+        channel.offer("theirs", same, last);
+        assertThat(channel.read("theirs", "k1")).isEqualTo("secret@" + early);
+        assertThat(channel.missing()).isEmpty();
+    }
+
+    @Test
+    void aNewMemberGetsNoKeyThatWasPurgedAndNoSetThatHasExpired() throws Exception {
+        channel.define(collection("theirs", ORG2), collection("short", ORG2).setBlockToLive(3));
+        channel.writeWithout("short", SECRET);
+        KVRWSet whole = set("k1", "one", "k2", "two");
+        Height place = channel.writeWithout("theirs", whole);
+        channel.purge("theirs", "k1");
+        channel.passUntil(place.block() + 3);
+
+        channel.define(
+                collection("theirs", ORG1, ORG2), collection("short", ORG1).setBlockToLive(3));
+
+        assertThat(channel.missing()).containsExactly(place);
+        channel.offer("theirs", place, whole);
+        assertThat(channel.given("theirs", place)).contains(set("k2", "two"));
+    }
+
+    @Test
+    @Tag("case-37")
+    @Tag("case-56")
+    void aFormerMemberKeepsItsValuesUntilTheyAreOverwrittenOrPurged() {
+        Height place = channel.write("ours", set("k1", "one", "k2", "two", "k3", "three"));
+        channel.define(collection("ours", ORG2, ORG3));
+
+        channel.writeWithout("ours", set("k2", "newer"));
+        channel.purge("ours", "k1");
+
+        assertThat(Stream.of("k1", "k2", "k3").map(key -> channel.read("ours", key)))
+                .containsExactly("", "", "three@" + place);
+        assertThat(channel.data.set(place, space("ours")))
+                .contains(set("k2", "two", "k3", "three").toByteString());
+        assertThat(channel.missing()).isEmpty();
+    }
+
+    @Test
+    @Tag("case-57")
+    void afterASnapshotTheSetsAreMissingWhoseHashesAreInIt(@TempDir Path other) throws Exception {
+        channel.write("ours", set("k0", "overwritten"));
+        KVRWSet large = set(IntStream.range(0, 600)
+                .mapToObj(key -> List.of("k" + key, "v" + key))
+                .flatMap(List::stream)
+                .toArray(String[]::new));
+        Height first = channel.write("ours", large);
+        Height second = channel.write("ours", set("k1", "newer"));
+        channel.writeWithout("theirs", SECRET);
+        Height own = channel.write("_implicit_org_Org1MSP", SECRET);
+        channel.snapshot(folder.resolve("snapshot"));
+
+        try (PrivateDataChannel joined = PrivateDataChannel.joinedWith(folder.resolve("snapshot"), other)) {
+            assertThat(joined.missing()).containsExactly(own, second, first);
+            assertThat(joined.offer("ours", first, set("k0", "v0"))).isEqualTo(Receipt.MISMATCH);
+            assertThat(joined.offer("ours", first, large)).isEqualTo(Receipt.TAKEN);
+
+            assertThat(joined.read("ours", "k599")).isEqualTo("v599@" + first);
+            assertThat(joined.given("ours", first).orElseThrow().getWritesList())
+                    .hasSize(599);
+            assertThat(joined.missing()).containsExactly(own, second);
+        }
+    }
+
+    @Test
+    void aLedgerOfAVersionWithoutPrivateDataFindsItsMissingSetsAndItsPurges(@TempDir Path other) throws Exception {
+        KVRWSet whole = set("k1", "one", "k2", "two");
+        Height place;
+        try (PrivateDataChannel old =
+                new PrivateDataChannel(other, new PrivateDataSettings(new MspId(ORG1), 1000), false)) {
+            place = old.writeWithout("ours", whole);
+            old.purge("ours", "k1");
+            old.chain.write((open, batch) -> MissingScan.order(new PrivateBatch(open, batch, new MissingCounts())));
+            old.chain.sync();
+        }
+
+        try (PrivateDataChannel upgraded = new PrivateDataChannel(other, 1000)) {
+            assertThat(upgraded.missing()).containsExactly(place);
+            upgraded.offer("ours", place, whole);
+            assertThat(upgraded.given("ours", place)).contains(set("k2", "two"));
+        }
+    }
+
+    @Test
+    @Tag("case-65")
+    void aRebuildLeadsToTheSamePrivateData() throws Exception {
+        channel.writeWithout("theirs", set("k1", ""));
+        Height foreign = channel.writeWithout("theirs", SECRET);
+        Height both = channel.write("ours", set("k1", "one", "k2", "two"));
+        Height lacking = channel.writeWithout("ours", set("k3", "three"));
+        channel.purge("ours", "k1");
+        channel.define(collection("ours", ORG1, ORG2), collection("theirs", ORG1, ORG2));
+        channel.offer("theirs", foreign, SECRET);
+        List<Height> missing = channel.missing();
+
+        channel.rebuild();
+
+        assertThat(channel.given("ours", both)).contains(set("k2", "two"));
+        assertThat(channel.read("ours", "k1")).isEmpty();
+        assertThat(channel.read("ours", "k2")).isEqualTo("two@" + both);
+        assertThat(channel.read("theirs", "k1")).isEqualTo("secret@" + foreign);
+        assertThat(channel.missing()).isEqualTo(missing).contains(lacking);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.grapevine.privdata;
+
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.admin.MissingCollection;
+import dev.grapevine.proto.admin.MissingSetStatus;
+import dev.grapevine.proto.time.Alarm;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Says which private data is missing, since when, who was asked and what they said: as gauges, in the log, and to whoever asks. */
+public final class MissingReport implements PrivateLedger.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(MissingReport.class);
+    private static final Duration PERIOD = Duration.ofSeconds(5);
+    /** Most sets arrive within moments of their block, so the gauges follow a change only after this time. */
+    private static final Duration SOON = Duration.ofMillis(100);
+
+    private final PrivateDataContext context;
+    private final PrivateLedger ledger;
+    private final Wants wants;
+    private final Alarm alarm;
+    private final Map<List<String>, Meters.Gauge> gauges = new HashMap<>();
+    private final Meters.Gauge oldest;
+    private boolean stopped;
+    private boolean warned;
+
+    MissingReport(PrivateDataContext context, PrivateLedger ledger, Wants wants) {
+        this.context = context;
+        this.ledger = ledger;
+        this.wants = wants;
+        this.alarm = new Alarm(context.scheduler());
+        this.oldest = context.meters()
+                .gauge(
+                        "privdata_missing_oldest_seconds",
+                        "channel",
+                        context.channel().name());
+    }
+
+    @Override
+    public void missing(List<WantedSet> sets) {
+        listChanged();
+    }
+
+    @Override
+    public void arrived(SetName set) {
+        listChanged();
+    }
+
+    @Override
+    public void listChanged() {
+        if (!stopped) {
+            alarm.setAtLatest(SOON, this::update);
+        }
+    }
+
+    private void update() {
+        Map<List<String>, Long> counts = new HashMap<>();
+        long age = 0;
+        for (PrivateLedger.Shortage shortage : ledger.shortages()) {
+            List<String> collection = List.of(shortage.chaincode(), shortage.collection());
+            counts.put(collection, shortage.sets());
+            gauges.computeIfAbsent(
+                    collection,
+                    first -> context.meters()
+                            .gauge(
+                                    "privdata_missing",
+                                    "channel",
+                                    context.channel().name(),
+                                    "chaincode",
+                                    shortage.chaincode(),
+                                    "collection",
+                                    shortage.collection()));
+            age = Math.max(age, age(shortage));
+        }
+        gauges.forEach((collection, gauge) -> gauge.set((double) counts.getOrDefault(collection, 0L)));
+        oldest.set((double) age);
+        log(age, counts.values().stream().mapToLong(Long::longValue).sum());
+        if (!counts.isEmpty()) {
+            alarm.set(PERIOD, this::update);
+        }
+    }
+
+    private void log(long age, long sets) {
+        if (!warned && age >= Duration.ofMinutes(1).toSeconds()) {
+            warned = true;
+            LOG.warn(
+                    "channel {} lacks {} sets of private data, some for over a minute; 'grapevine ledger missing' lists them",
+                    context.channel(),
+                    sets);
+        } else if (warned && sets == 0) {
+            warned = false;
+            LOG.info("channel {} has all its private data again", context.channel());
+        }
+    }
+
+    private long age(PrivateLedger.Shortage shortage) {
+        return Math.max(
+                0,
+                Duration.between(shortage.since(), context.scheduler().wallTime())
+                        .toSeconds());
+    }
+
+    List<MissingCollection> collections() {
+        return ledger.shortages().stream()
+                .map(shortage -> {
+                    MissingCollection.Builder collection = MissingCollection.newBuilder()
+                            .setChaincode(shortage.chaincode())
+                            .setCollection(shortage.collection())
+                            .setSets(shortage.sets())
+                            .setAge(age(shortage));
+                    wants.all().stream()
+                            .filter(want -> want.committed
+                                    && want.name().chaincode().equals(shortage.chaincode())
+                                    && want.name().collection().equals(shortage.collection()))
+                            .findFirst()
+                            .ifPresent(want -> collection.setOldest(status(want.set)));
+                    return collection.build();
+                })
+                .toList();
+    }
+
+    MissingSetStatus status(WantedSet set) {
+        SetName name = set.name();
+        MissingSetStatus.Builder status = MissingSetStatus.newBuilder()
+                .setChaincode(name.chaincode())
+                .setCollection(name.collection())
+                .setBlock(name.block())
+                .setTransaction(name.position())
+                .setTransactionId(set.transaction())
+                .setSince(set.since().getEpochSecond());
+        Want want = wants.get(name);
+        if (want != null) {
+            status.setUnobtainable(want.unobtainable);
+            want.replies.forEach((peer, reply) ->
+                    status.addRepliesBuilder().setPeer(peer.endpoint()).setReply(reply.text));
+        }
+        return status.build();
+    }
+
+    /** Says in words who was asked for a set and what they said. */
+    public static String replies(MissingSetStatus set) {
+        if (set.getUnobtainable()) {
+            return "unobtainable: this peer's certificate does not satisfy the collection's member policy";
+        }
+        return set.getRepliesCount() == 0
+                ? "nobody asked yet"
+                : set.getRepliesList().stream()
+                        .map(reply -> Printable.of(reply.getPeer()) + ": " + reply.getReply())
+                        .collect(Collectors.joining(", "));
+    }
+
+    void stop() {
+        stopped = true;
+        alarm.cancel();
+        gauges.values().forEach(gauge -> gauge.set(0));
+        oldest.set(0);
+    }
+}

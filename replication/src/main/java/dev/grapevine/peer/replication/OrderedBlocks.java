@@ -1,0 +1,55 @@
+package dev.grapevine.peer.replication;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockVerdict;
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.state.BlockPipeline;
+import dev.grapevine.state.BlockSource;
+import dev.grapevine.state.Ledger;
+import dev.grapevine.state.StateTransfer;
+import dev.grapevine.state.deliver.BlockSink;
+import java.util.function.Consumer;
+
+/**
+ * Takes the blocks of the ordering service's stream into a channel's pipeline.
+ *
+ * @param onAdded told of each block after the pipeline
+ */
+record OrderedBlocks(BlockPipeline blocks, StateTransfer state, Ledger ledger, Consumer<VerifiedBlock> onAdded)
+        implements BlockSink {
+    @Override
+    public long next() {
+        return state.beginStream();
+    }
+
+    @Override
+    public long height() {
+        return ledger.height();
+    }
+
+    @Override
+    public ByteString lastHash() {
+        return ledger.lastHash();
+    }
+
+    @Override
+    public boolean skips(long number) {
+        return state.isElsewhere(number);
+    }
+
+    @Override
+    public void verify(long number, ByteString block, Runnable whenHeld, Consumer<BlockVerdict> done) {
+        blocks.verify(BlockSource.ORDERING_SERVICE, number, block, whenHeld, done);
+    }
+
+    @Override
+    public void ended() {
+        state.endStream();
+    }
+
+    @Override
+    public void add(VerifiedBlock block, Runnable whenRoom) {
+        blocks.addDelivered(block, whenRoom);
+        onAdded.accept(block);
+    }
+}

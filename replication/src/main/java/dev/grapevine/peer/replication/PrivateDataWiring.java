@@ -1,0 +1,45 @@
+package dev.grapevine.peer.replication;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.discovery.NodePorts;
+import dev.grapevine.privdata.PrivateDataContext;
+import dev.grapevine.privdata.PrivateDataExchange;
+import dev.grapevine.privdata.PrivateLedger;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.state.BlockAttachments;
+import dev.grapevine.state.BlockPipeline;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Connects a channel's exchange of private data to its gossip, its blocks and its state transfer. */
+record PrivateDataWiring(PrivateDataExchange exchange) implements BlockAttachments {
+
+    static PrivateDataWiring of(PeerNode peer, PrivateLedger ledger, GossipChannel gossip, BlockPipeline blocks) {
+        NodePorts ports = peer.gossip().ports();
+        PrivateDataContext context = new PrivateDataContext(
+                gossip.id(), ports.scheduler(), ports.workers(), ports.crypto(), ports.meters(), ports.rejections());
+        PrivateDataExchange exchange = new PrivateDataExchange(
+                context, peer.settings().privateData(), ledger, new CollectionPeers(gossip, ports));
+        gossip.onPrivateData(exchange::handle);
+        blocks.onVerified((source, block) -> exchange.verified(block));
+        blocks.onCommit(block -> {
+            exchange.committed(block.number());
+            if (block.isConfig()) {
+                exchange.configurationApplied();
+            }
+        });
+        return new PrivateDataWiring(exchange);
+    }
+
+    @Override
+    public void read(PkiId peer, long first, int count, long maxBytes, Consumer<List<List<ByteString>>> done) {
+        exchange.attachments(peer, first, count, maxBytes, done);
+    }
+
+    @Override
+    public void received(PkiId peer, VerifiedBlock block, List<ByteString> attached) {
+        exchange.verified(block, attached, peer);
+    }
+}
