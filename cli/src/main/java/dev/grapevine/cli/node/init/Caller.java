@@ -103,7 +103,7 @@ final class Caller implements AutoCloseable {
         } catch (IOException e) {
             throw new CommandFailure("cannot read", coreYaml, e);
         } catch (ConfigurationException e) {
-            throw new CommandFailure(e.getMessage());
+            throw new CommandFailure(String.valueOf(e.getMessage()));
         }
     }
 
