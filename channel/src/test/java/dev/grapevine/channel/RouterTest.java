@@ -136,6 +136,8 @@ class RouterTest {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("case-8")
+    @org.junit.jupiter.api.Tag("case-63")
     void privateDataIsRefusedSoThatItsSenderDoesNotCountOnUs() {
         PrivatePayload payload = PrivatePayload.newBuilder()
                 .setPrivateRwset(ByteString.copyFromUtf8("secret"))
@@ -157,6 +159,7 @@ class RouterTest {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("case-63")
     void aRequestForPrivateDataGetsNoElements() {
         GossipMessage.Builder request = GossipMessage.newBuilder()
                 .setNonce(5)

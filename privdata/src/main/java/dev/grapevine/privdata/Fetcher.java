@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class Fetcher implements PrivateLedger.Listener {
     /** While sets are missing, this is how soon a peer that has appeared is noticed. */
     private static final long LOOK = Duration.ofSeconds(2).toNanos();
-    /** Bytes of verified blocks, with their private data, that may wait for the ledger's look. Others' sets are asked for after the commit. */
+    /** Bytes of verified blocks, with their private data, that may wait for the ledger's look. The sets of further blocks are asked for after the commit. */
     private static final long MAX_PREPARING = 64L << 20;
 
     private static final int MIN_CHARGE = 16 << 10;
@@ -61,11 +61,11 @@ final class Fetcher implements PrivateLedger.Listener {
      */
     void verified(VerifiedBlock block, List<ByteString> attached, ByteString sender) {
         long number = block.number();
-        long charge = Math.max(
-                MIN_CHARGE,
-                block.bytes().size()
-                        + attached.stream().mapToLong(ByteString::size).sum());
-        boolean hasRoom = preparing == 0 || preparing + charge <= MAX_PREPARING;
+        long bytes = attached.stream().mapToLong(ByteString::size).sum();
+        long charge = Math.max(MIN_CHARGE, block.bytes().size() + bytes);
+        boolean hasRoom = preparing == 0
+                || preparing + charge
+                        <= Math.min(MAX_PREPARING, context.waiting().limit(0));
         if (stopped
                 || !hasRoom
                 || attaching.contains(number)
@@ -73,6 +73,7 @@ final class Fetcher implements PrivateLedger.Listener {
             return;
         }
         preparing += charge;
+        context.waiting().take(bytes);
         if (!attached.isEmpty()) {
             attaching.add(number);
         }
@@ -81,6 +82,7 @@ final class Fetcher implements PrivateLedger.Listener {
                 answer -> ledger.prepare(block.block(), attached, sender, answer),
                 (sets, failure) -> {
                     preparing -= charge;
+                    context.waiting().release(bytes);
                     boolean wasAttaching = !attached.isEmpty() && attaching.remove(number);
                     boolean lacks =
                             sets != null && !sets.isEmpty() && Long.compareUnsigned(number, ledger.height()) >= 0;

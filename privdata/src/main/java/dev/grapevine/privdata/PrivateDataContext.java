@@ -7,6 +7,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
+import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.Workers;
@@ -14,12 +15,17 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.PrivateDataMessage;
 import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 
-/** The services that the private data of one channel stands on. */
+/**
+ * The services that the private data of one channel stands on.
+ *
+ * @param waiting the blocks of all channels that wait for their turn, with the private data that came with them
+ */
 public record PrivateDataContext(
         ChannelId channel,
         Scheduler scheduler,
         Workers workers,
         MessageCrypto crypto,
+        SharedBytes waiting,
         Meters meters,
         RejectionLog rejections) {
     /** Whether a peer is a member of a collection. On any thread. */

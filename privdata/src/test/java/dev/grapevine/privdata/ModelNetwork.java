@@ -5,10 +5,12 @@ import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.RejectionLog;
+import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
@@ -86,6 +88,7 @@ final class ModelNetwork {
                     loop,
                     loop,
                     ModelChain.crypto(organisation),
+                    new SharedBytes(MemoryBudget.AMPLE),
                     meters,
                     new RejectionLog(loop, meters));
             PrivateDataExchange begun = new PrivateDataExchange(context, config, ledger, this);

@@ -10,10 +10,12 @@ import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.privdata.PrivateLedger.Kept;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.RejectionLog;
+import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.VirtualTime;
@@ -74,6 +76,7 @@ class PrivateDataExchangeTest {
                     loop,
                     loop,
                     new ModelledCrypto(ORG1).join(CHANNEL, ORG1, ORG2, ORG3),
+                    new SharedBytes(MemoryBudget.AMPLE),
                     meters,
                     new RejectionLog(loop, meters)),
             PrivateDataConfig.defaults(),

@@ -24,12 +24,13 @@ public final class RecordedNetwork {
 
     private RecordedNetwork() {}
 
-    /** Modules lie one folder below the project's, or two. */
+    /** Modules lie one folder below the project's, or two. A process that runs elsewhere is told the folder. */
     private static Path root() {
         Path besideTheModule = Path.of("..", "testing", "test-data");
-        return Files.isDirectory(besideTheModule)
+        Path usual = Files.isDirectory(besideTheModule)
                 ? besideTheModule
                 : Path.of("..").resolve(besideTheModule);
+        return Path.of(System.getProperty("grapevine.testData", usual.toString()));
     }
 
     /** A file or folder, by its path below {@code test-data}. */

@@ -7,6 +7,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
@@ -169,15 +170,15 @@ class StateTransferTest {
     }
 
     @Test
-    void garbageInPrivateDataIsIgnored() {
+    void privateDataTravelsWithItsBlockAndGarbageInItCostsNoBlock() {
         Network network = new Network(11, Chain.of(100));
-        network.peer("a", 100).answers = altered(payload -> payload.toBuilder()
-                .addPrivateData(ByteString.copyFromUtf8("garbage"))
-                .build());
-        network.peer("late", 1);
+        Map<Long, List<ByteString>> attached = Map.of(42L, List.of(ByteString.copyFromUtf8("garbage")));
+        network.peer("a", 100).privateData.putAll(attached);
+        Peer late = network.peer("late", 1);
         network.start();
 
         assertThat(network.allReach(100, Duration.ofSeconds(2))).isTrue();
+        assertThat(late.privateData).isEqualTo(attached);
     }
 
     @Test

@@ -27,6 +27,7 @@ import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.ChaincodeSettings;
 import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Hex;
@@ -202,7 +203,7 @@ final class ChaincodeNetwork implements AutoCloseable {
         final String address = "localhost:" + Ports.free();
         final PrometheusMeters meters = new PrometheusMeters();
         GossipPeer running;
-
+        PrivateDataConfig privateData = PrivateDataConfig.defaults();
         private final int organisation;
         private final int number;
         private final ServiceSettings services;
@@ -230,7 +231,8 @@ final class ChaincodeNetwork implements AutoCloseable {
                             .discovery()
                             .withExternalEndpoint(address)
                             .withBootstrap(organisation == 1 ? org1.address : address))
-                    .withElection(ElectionConfig.defaults().leading());
+                    .withElection(ElectionConfig.defaults().leading())
+                    .withPrivateData(privateData);
             running = GossipPeer.create(new PeerOptions(embedded.node(), settings, services), resources, meters);
             running.start().join();
         }

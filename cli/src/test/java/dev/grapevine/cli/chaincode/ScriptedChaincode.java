@@ -19,13 +19,17 @@ import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
+import org.hyperledger.fabric.protos.peer.DelState;
 import org.hyperledger.fabric.protos.peer.GetState;
+import org.hyperledger.fabric.protos.peer.Proposal;
 import org.hyperledger.fabric.protos.peer.PutState;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /**
  * A chaincode service that speaks the protocol by hand, so that it can misbehave. Its functions: {@code put KEY VALUE}, {@code get KEY},
- * {@code keep COLLECTION KEY VALUE}, {@code hang} until it is released, and {@code nonsense}.
+ * {@code keep COLLECTION KEY VALUE}, {@code hide COLLECTION} and {@code purge COLLECTION} with the transient {@code key} and {@code value},
+ * {@code hang} until it is released, and {@code nonsense}.
  */
 final class ScriptedChaincode extends ChaincodeGrpc.ChaincodeImplBase implements AutoCloseable {
     /** For each transaction that hangs, what lets it go on with a read. */
@@ -126,12 +130,40 @@ final class ScriptedChaincode extends ChaincodeGrpc.ChaincodeImplBase implements
                                     .setKeyBytes(words.get(2))
                                     .setValue(words.get(3))
                                     .build());
+                case "hide" ->
+                    send(
+                            call,
+                            ChaincodeMessage.Type.PUT_STATE,
+                            PutState.newBuilder()
+                                    .setCollectionBytes(words.get(1))
+                                    .setKeyBytes(secret(call, "key"))
+                                    .setValue(secret(call, "value"))
+                                    .build());
+                case "purge" ->
+                    send(
+                            call,
+                            ChaincodeMessage.Type.PURGE_PRIVATE_DATA,
+                            DelState.newBuilder()
+                                    .setCollectionBytes(words.get(1))
+                                    .setKeyBytes(secret(call, "key"))
+                                    .build());
                 case "hang" ->
                     hanging.add(() -> send(
                             call,
                             ChaincodeMessage.Type.GET_STATE,
                             GetState.newBuilder().setKey("late").build()));
                 default -> send(call, ChaincodeMessage.Type.READY, Response.getDefaultInstance());
+            }
+        }
+
+        private ByteString secret(ChaincodeMessage call, String name) {
+            try {
+                return ChaincodeProposalPayload.parseFrom(
+                                Proposal.parseFrom(call.getProposal().getProposalBytes())
+                                        .getPayload())
+                        .getTransientMapOrThrow(name);
+            } catch (InvalidProtocolBufferException e) {
+                throw new AssertionError(e);
             }
         }
 

@@ -64,7 +64,7 @@ public final class ChannelPrivateData implements AutoCloseable {
         this.scan = new MissingScan(tables, state);
         this.intake = new PrivateIntake(tables, state, height, scan);
         this.writer = new PushWriter(tables.channel.name(), tables.chain::syncLog);
-        this.values = new StoredPrivateValues(tables.chain, () -> state.get().store());
+        this.values = new StoredPrivateValues(tables, () -> state.get().store());
         this.upkeep = new PrivateUpkeep(tables, state, scan, clock);
     }
 
@@ -228,8 +228,7 @@ public final class ChannelPrivateData implements AutoCloseable {
 
     /** Adds a listener; the result removes it. */
     public Runnable listen(PrivateDataListener listener) {
-        tables.listeners.add(listener);
-        return () -> tables.listeners.remove(listener);
+        return tables.listen(listener);
     }
 
     @Override

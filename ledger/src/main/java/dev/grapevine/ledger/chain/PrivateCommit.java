@@ -71,12 +71,7 @@ final class PrivateCommit {
     }
 
     private void removeExpiredSets() throws RocksDBException {
-        List<byte[]> due = new ArrayList<>();
-        TableRows.each(
-                changes.open,
-                Table.PRIVATE_EXPIRIES,
-                Keys.number(block.number()),
-                (expiry, nothing) -> due.add(expiry));
+        List<byte[]> due = TableRows.keys(changes.open, Table.PRIVATE_EXPIRIES, Keys.number(block.number()));
         for (byte[] expiry : due) {
             changes.batch.delete(changes.open.of(Table.PRIVATE_EXPIRIES), expiry);
             changes.remove(PrivateRows.expiring(expiry));

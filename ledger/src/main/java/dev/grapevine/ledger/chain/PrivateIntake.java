@@ -1,7 +1,6 @@
 package dev.grapevine.ledger.chain;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.privatedata.MissingSet;
@@ -13,7 +12,6 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +20,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.gossip.PvtDataPayload;
-import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +89,7 @@ final class PrivateIntake {
         if (now.obstacle() != null || (attached.isEmpty() && now.isCommitted(number))) {
             return List.of();
         }
-        Map<SetId, ByteString> offered = attached(number, attached);
+        Map<SetId, ByteString> offered = TransactionSets.attached(number, attached);
         CollectionLookup collections = new CollectionLookup(tables.chain, now);
         List<MissingSet> wanted = new ArrayList<>();
         for (HashedSet set : HashedSet.of(block, index -> true)) {
@@ -135,24 +131,6 @@ final class PrivateIntake {
         return offered == null
                 ? tables.pushed.has(expected.transaction(), id.collection(), expected.hash())
                 : offer(now, id, expected, List.of(offered), sender) == Receipt.TAKEN;
-    }
-
-    /** The sets in the field {@code private_data} of a block's payload. */
-    static Map<SetId, ByteString> attached(long block, List<ByteString> payloads) {
-        Map<SetId, ByteString> sets = new HashMap<>();
-        payloads.forEach(bytes -> sets.putAll(attached(block, bytes)));
-        return sets;
-    }
-
-    private static Map<SetId, ByteString> attached(long block, ByteString bytes) {
-        try {
-            PvtDataPayload payload = PvtDataPayload.parseFrom(bytes);
-            return TransactionSets.split(
-                    new Height(block, payload.getTxSeqInBlock()), TxPvtReadWriteSet.parseFrom(payload.getPayload()));
-        } catch (InvalidProtocolBufferException e) {
-            // The block is good all the same, and its sets are asked for.
-            return Map.of();
-        }
     }
 
     /** The hash of a set whose block is verified and not committed. From any thread. */

@@ -164,10 +164,8 @@ final class PrivateSearch {
 
     /** The sets of a block in the table of stored or of missing sets. */
     List<SetId> ids(Table table, long block) {
-        List<SetId> ids = new ArrayList<>();
-        return tables.chain.use(open -> {
-            TableRows.each(open, table, Keys.number(block), (key, value) -> ids.add(PrivateRows.set(key)));
-            return ids;
-        });
+        return tables.chain.use(open -> TableRows.keys(open, table, Keys.number(block))).stream()
+                .map(PrivateRows::set)
+                .toList();
     }
 }

@@ -29,7 +29,7 @@ final class PrivateTables {
     final PrivateDataSettings settings;
     final TransientStore pushed;
     final MissingCounts counts = new MissingCounts();
-    final List<PrivateDataListener> listeners = new CopyOnWriteArrayList<>();
+    private final List<PrivateDataListener> listeners = new CopyOnWriteArrayList<>();
     final Meters.Counter late;
     private final Predicate<Definition.Collection> kept;
     private final Supplier<Instant> clock;
@@ -68,6 +68,12 @@ final class PrivateTables {
                     new byte[0],
                     (key, note) -> counts.add(PrivateRows.set(key).collection(), MissingNote.since(note), 1));
         });
+    }
+
+    /** Adds a listener; the result removes it. */
+    Runnable listen(PrivateDataListener listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
     }
 
     /** Tells all listeners; one that throws, or whose executor has ended, stops neither the others nor a commit. */

@@ -27,6 +27,7 @@ final class PrivateUpkeep implements AutoCloseable {
     private final ThreadPoolExecutor thread;
     private final Scheduler.Timer timer;
     private final AtomicBoolean scanQueued = new AtomicBoolean();
+    private volatile boolean closed;
 
     PrivateUpkeep(PrivateTables tables, Supplier<CurrentState> state, MissingScan scan, Scheduler clock) {
         this.tables = tables;
@@ -34,7 +35,7 @@ final class PrivateUpkeep implements AutoCloseable {
         this.scan = scan;
         this.erasure = new Erasure(tables, state);
         this.thread = PushWriter.threadOnDemand("ledger-upkeep-" + tables.channel);
-        tables.listeners.add(new PrivateDataListener() {
+        Runnable unused = tables.listen(new PrivateDataListener() {
             @Override
             public void listChanged() {
                 scanSoon();
@@ -61,7 +62,7 @@ final class PrivateUpkeep implements AutoCloseable {
     private void scan() {
         scanQueued.set(false);
         int steps = 0;
-        while (steps < STEPS && !thread.isShutdown() && scan.step()) {
+        while (steps < STEPS && !closed && scan.step()) {
             steps++;
         }
         if (steps > 0) {
@@ -72,7 +73,7 @@ final class PrivateUpkeep implements AutoCloseable {
     private void execute(Runnable task) {
         try {
             thread.execute(() -> attempt(task));
-        } catch (RejectedExecutionException closed) {
+        } catch (RejectedExecutionException stopping) {
             LOG.debug("the upkeep of {} goes on at the next start", tables.channel);
         }
     }
@@ -81,7 +82,7 @@ final class PrivateUpkeep implements AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException e) {
-            if (!thread.isShutdown()) {
+            if (!closed) {
                 LOG.warn(
                         "channel {}: the upkeep of private data has failed, and is tried again in an hour",
                         tables.channel,
@@ -99,7 +100,8 @@ final class PrivateUpkeep implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!thread.isShutdown()) {
+        if (!closed) {
+            closed = true;
             timer.cancel();
             erasure.cancel();
             thread.getQueue().clear();

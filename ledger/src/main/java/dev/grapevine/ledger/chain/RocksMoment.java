@@ -12,11 +12,13 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.proto.Sha256;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
@@ -174,7 +176,15 @@ final class RocksMoment implements LedgerMoment {
 
     @Override
     public @Nullable PrivateValue privateValue(Space collection, ByteString key) {
-        return privateValues.get(collection, key);
+        ByteString keyHash = Sha256.of(key);
+        StateEntry hash = get(collection, keyHash);
+        Optional<ByteString> value = read((open, options) -> Optional.ofNullable(
+                        open.db().get(open.of(Table.PRIVATE_KEYS), options, StateKeys.entry(collection, keyHash))))
+                .map(PrivateRows::valueOf);
+        // A value that was missing at this moment may have arrived since.
+        return hash != null && value.map(Sha256::of).equals(Optional.of(hash.value()))
+                ? new PrivateValue(value.orElseThrow(), hash.version())
+                : privateValues.get(collection, key);
     }
 
     @Override

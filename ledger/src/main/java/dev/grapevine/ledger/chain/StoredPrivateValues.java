@@ -1,6 +1,8 @@
 package dev.grapevine.ledger.chain;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.simulator.PrivateCursor;
 import dev.grapevine.ledger.simulator.PrivateValue;
 import dev.grapevine.ledger.simulator.PrivateValues;
@@ -8,20 +10,27 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.Sha256;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The private values of a ledger. A value counts if its hash is the one that the state has now, whatever the versions. So each is the value
- * after the newest block, and a simulation for which it is too new must be made again.
+ * The private values of a ledger. A value counts if its hash is the one that the state has now, whatever the versions.
+ * These are the values after the newest block; {@link RocksMoment} turns to them for what its snapshot lacks, and for ranges.
  */
-record StoredPrivateValues(ChainStore chain, Supplier<RocksStateStore> state) implements PrivateValues {
+record StoredPrivateValues(PrivateTables tables, Supplier<RocksStateStore> state) implements PrivateValues {
+    /** How long a simulation waits for a value that is being fetched. */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    /** A set that has been missing for longer is not about to come. */
+    private static final Duration FRESH = Duration.ofSeconds(10);
     /** Keys that a scan looks for in one pass over a collection, whose rows are in the order of their hashes. */
     private static final int KEYS_A_PASS = 100_000;
 
@@ -29,7 +38,8 @@ record StoredPrivateValues(ChainStore chain, Supplier<RocksStateStore> state) im
     Optional<StateEntry> value(Space collection, ByteString key) {
         ByteString hash = Sha256.of(key);
         return Optional.ofNullable(state.get().get(collection, hash))
-                .flatMap(hashed -> chain.use(open -> Optional.ofNullable(
+                .flatMap(hashed -> tables.chain
+                        .use(open -> Optional.ofNullable(
                                 TableRows.get(open, Table.PRIVATE_KEYS, StateKeys.entry(collection, hash))))
                         .map(PrivateRows::valueOf)
                         .filter(value -> Sha256.of(value).equals(hashed.value()))
@@ -39,8 +49,37 @@ record StoredPrivateValues(ChainStore chain, Supplier<RocksStateStore> state) im
     @Override
     public @Nullable PrivateValue get(Space collection, ByteString key) {
         return value(collection, key)
+                .or(() -> awaitValue(collection, key))
                 .map(entry -> new PrivateValue(entry.value(), entry.version()))
                 .orElse(null);
+    }
+
+    /** A Go peer would have held the commit back for the value, so applications read right after a commit and expect it to be there. */
+    private Optional<StateEntry> awaitValue(Space collection, ByteString key) {
+        Height version = state.get().version(collection, Sha256.of(key));
+        if (version == null) {
+            return Optional.empty();
+        }
+        SetId wanted = new SetId(version, collection);
+        CompletableFuture<Boolean> arrival = new CompletableFuture<>();
+        Runnable stop = tables.listen(new PrivateDataListener() {
+            @Override
+            public void arrived(SetId set, List<ByteString> keys) {
+                if (set.equals(wanted)) {
+                    arrival.complete(true);
+                }
+            }
+        });
+        try {
+            long oldest = tables.now().minus(FRESH).getEpochSecond();
+            if (tables.note(wanted).filter(note -> note.since() >= oldest).isPresent()) {
+                arrival.completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
+            }
+        } finally {
+            stop.run();
+        }
+        return value(collection, key);
     }
 
     @Override
@@ -83,7 +122,7 @@ record StoredPrivateValues(ChainStore chain, Supplier<RocksStateStore> state) im
             ByteString start = rest;
             if (keys.isEmpty() && start != null) {
                 rest = null;
-                chain.run(open -> {
+                tables.chain.run(open -> {
                     TableRows.each(
                             open,
                             Table.PRIVATE_KEYS,

@@ -1,6 +1,8 @@
 package dev.grapevine.ledger.chain;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -21,6 +23,18 @@ final class TableRows {
             }
             rows.status();
         }
+    }
+
+    /** The keys alone, of rows whose values may be large. */
+    static List<byte[]> keys(RocksTables open, Table table, byte[] start) throws RocksDBException {
+        List<byte[]> keys = new ArrayList<>();
+        try (RocksIterator rows = open.db().newIterator(open.of(table))) {
+            for (rows.seek(start); rows.isValid() && beginsWith(rows.key(), start); rows.next()) {
+                keys.add(rows.key());
+            }
+            rows.status();
+        }
+        return keys;
     }
 
     /** The value of a row; null if there is no such row. */

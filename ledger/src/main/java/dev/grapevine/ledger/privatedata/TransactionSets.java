@@ -1,12 +1,15 @@
 package dev.grapevine.ledger.privatedata;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.hyperledger.fabric.protos.gossip.PvtDataPayload;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.NsPvtReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
@@ -26,6 +29,24 @@ public final class TransactionSets {
             }
         }
         return sets;
+    }
+
+    /** The sets in the field {@code private_data} of a block's payload; entries that do not parse are left out. */
+    public static Map<SetId, ByteString> attached(long block, List<ByteString> payloads) {
+        Map<SetId, ByteString> sets = new HashMap<>();
+        payloads.forEach(bytes -> sets.putAll(attached(block, bytes)));
+        return sets;
+    }
+
+    private static Map<SetId, ByteString> attached(long block, ByteString bytes) {
+        try {
+            PvtDataPayload payload = PvtDataPayload.parseFrom(bytes);
+            return split(
+                    new Height(block, payload.getTxSeqInBlock()), TxPvtReadWriteSet.parseFrom(payload.getPayload()));
+        } catch (InvalidProtocolBufferException e) {
+            // The block is good all the same, and its sets are asked for.
+            return Map.of();
+        }
     }
 
     /** The sets of one block by the positions of their transactions. */

@@ -19,7 +19,13 @@ record PrivateDataWiring(PrivateDataExchange exchange) implements BlockAttachmen
     static PrivateDataWiring of(PeerNode peer, PrivateLedger ledger, GossipChannel gossip, BlockPipeline blocks) {
         NodePorts ports = peer.gossip().ports();
         PrivateDataContext context = new PrivateDataContext(
-                gossip.id(), ports.scheduler(), ports.workers(), ports.crypto(), ports.meters(), ports.rejections());
+                gossip.id(),
+                ports.scheduler(),
+                ports.workers(),
+                ports.crypto(),
+                peer.waiting(),
+                ports.meters(),
+                ports.rejections());
         PrivateDataExchange exchange = new PrivateDataExchange(
                 context, peer.settings().privateData(), ledger, new CollectionPeers(gossip, ports));
         gossip.onPrivateData(exchange::handle);

@@ -17,6 +17,7 @@ import org.hyperledger.fabric.client.FileCheckpointer;
 import org.hyperledger.fabric.client.GatewayRuntimeException;
 import org.hyperledger.fabric.client.Network;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.peer.BlockAndPrivateData;
 import org.hyperledger.fabric.protos.peer.FilteredBlock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -132,17 +133,17 @@ class GatewayClientTest {
     }
 
     @Test
-    void blocksWithPrivateDataAreNotToBeHadHere() {
+    void blocksComeWithPrivateData() {
         try (GatewayConnection connection = GatewayConnection.open(node, "User1")) {
-            assertThatThrownBy(() -> connection
-                            .network()
-                            .newBlockAndPrivateDataEventsRequest()
-                            .startBlock(0)
-                            .build()
-                            .getEvents()
-                            .next())
-                    .isInstanceOf(GatewayRuntimeException.class)
-                    .hasMessageContaining("gives no private data");
+            try (CloseableIterator<BlockAndPrivateData> events = connection
+                    .network()
+                    .newBlockAndPrivateDataEventsRequest()
+                    .startBlock(0)
+                    .build()
+                    .getEvents()) {
+                assertThat(events.next().getBlock().getHeader())
+                        .isEqualTo(node.block(0).getHeader());
+            }
         }
     }
 }

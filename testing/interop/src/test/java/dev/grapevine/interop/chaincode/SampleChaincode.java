@@ -66,7 +66,7 @@ public final class SampleChaincode implements AutoCloseable {
 
     /** Both organisations approve and commit it under a name, with an endorsement policy. */
     public void define(String name, String policy) {
-        define(name, List.of("--signature-policy=" + policy), network.peer0().address());
+        define(name, 1, List.of("--signature-policy=" + policy), network.peer0().address());
     }
 
     /**
@@ -77,18 +77,29 @@ public final class SampleChaincode implements AutoCloseable {
      * @param endorser address of the peer of Org1 that endorses the definition, and whose events are waited for
      */
     public void defineWithPrivateData(String name, int required, String endorser) {
-        Path collections = network.folder().resolve("chaincode/" + name + ".json");
-        write(collections, """
+        defineWithCollections(
+                name, 1, endorser, """
             [{"name": "%s", "policy": "OR('Org1MSP.member', 'Org2MSP.member')",
               "requiredPeerCount": %d, "maxPeerCount": 3, "blockToLive": 0, "memberOnlyRead": false},
              {"name": "%s", "policy": "OR('Org2MSP.member')",
               "requiredPeerCount": 1, "maxPeerCount": 1, "blockToLive": 0, "memberOnlyRead": false}]
             """.formatted(SampleContract.SHARED, required, SampleContract.OF_ORG2));
-        define(name, List.of("--signature-policy=" + EITHER, "--collections-config=" + collections), endorser);
     }
 
-    private void define(String name, List<String> rules, String endorser) {
-        List<String> definition = Stream.of(chaincode(name), List.of("--version=1", "--sequence=1"), rules, orderer())
+    /** Defines it, or defines it anew, with collections in the JSON of Fabric's tools; any peer may endorse. */
+    public void defineWithCollections(String name, int sequence, String endorser, String json) {
+        Path collections = network.folder().resolve("chaincode/" + name + ".json");
+        write(collections, json);
+        define(
+                name,
+                sequence,
+                List.of("--signature-policy=" + EITHER, "--collections-config=" + collections),
+                endorser);
+    }
+
+    private void define(String name, int sequence, List<String> rules, String endorser) {
+        List<String> definition = Stream.of(
+                        chaincode(name), List.of("--version=1", "--sequence=" + sequence), rules, orderer())
                 .flatMap(List::stream)
                 .toList();
         for (GoPeer peer : List.of(network.peer0(), network.peer0OfOrg2())) {

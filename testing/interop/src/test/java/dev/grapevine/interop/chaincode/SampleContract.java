@@ -38,6 +38,8 @@ final class SampleContract {
             case "add" -> add(call, key, Long.parseLong(arguments.get(2)));
             case "keep" -> keep(call, key);
             case "recall" -> existing(call.get(SHARED, key), key);
+            case "hide" -> hide(call, arguments.get(1), Integer.parseInt(arguments.get(2)));
+            case "purge" -> purge(call, arguments.get(1));
             default -> throw new IllegalArgumentException("there is no function " + arguments.get(0));
         };
     }
@@ -68,6 +70,22 @@ final class SampleContract {
     private static ByteString keep(Simulation call, String key) throws InvalidProtocolBufferException {
         call.put(SHARED, key, call.transientValue("value"));
         call.put(OF_ORG2, key, call.transientValue("price"));
+        return ByteString.EMPTY;
+    }
+
+    /** Writes the transient {@code value}, repeated so many times, under the transient {@code key}: arguments would be in the block. */
+    private static ByteString hide(Simulation call, String collection, int times)
+            throws InvalidProtocolBufferException {
+        call.put(
+                collection,
+                call.transientValue("key").toStringUtf8(),
+                ByteString.copyFromUtf8(
+                        call.transientValue("value").toStringUtf8().repeat(times)));
+        return ByteString.EMPTY;
+    }
+
+    private static ByteString purge(Simulation call, String collection) throws InvalidProtocolBufferException {
+        call.purge(collection, call.transientValue("key").toStringUtf8());
         return ByteString.EMPTY;
     }
 }

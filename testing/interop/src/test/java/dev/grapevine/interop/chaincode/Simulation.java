@@ -12,6 +12,7 @@ import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
+import org.hyperledger.fabric.protos.peer.DelState;
 import org.hyperledger.fabric.protos.peer.GetState;
 import org.hyperledger.fabric.protos.peer.Proposal;
 import org.hyperledger.fabric.protos.peer.PutState;
@@ -61,6 +62,12 @@ final class Simulation {
                         .setKey(key)
                         .setValue(value)
                         .build());
+    }
+
+    void purge(String collection, String key) {
+        ask(
+                ChaincodeMessage.Type.PURGE_PRIVATE_DATA,
+                DelState.newBuilder().setCollection(collection).setKey(key).build());
     }
 
     /** Has applications told, once the transaction is committed as valid. */

@@ -28,7 +28,7 @@ public final class Command {
      * Runs it, with these variables besides those of this process. Its output goes through files, since what it leaves running
      * in the background may hold a pipe open.
      */
-    static Result run(Path folder, Map<String, String> environment, List<String> command) {
+    public static Result run(Path folder, Map<String, String> environment, List<String> command) {
         try {
             Path output = Files.createTempFile(folder, "out", ".txt");
             Path errors = Files.createTempFile(folder, "err", ".txt");

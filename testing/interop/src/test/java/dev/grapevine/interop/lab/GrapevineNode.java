@@ -133,7 +133,8 @@ public final class GrapevineNode extends LabPeer {
         return all;
     }
 
-    private Path data() {
+    /** The folder with all that it has stored. */
+    public Path data() {
         return network.resolve("data/" + name());
     }
 

@@ -1,0 +1,417 @@
+package dev.grapevine.cli.chaincode;
+
+import static dev.grapevine.cli.chaincode.ChaincodeNetwork.CHANNEL;
+import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.CommandRun;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.access.LatePrivateData;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.compose.TransactionDraft;
+import dev.grapevine.node.NodeOperations;
+import dev.grapevine.node.config.OperationsSettings;
+import dev.grapevine.node.operations.LogSpec;
+import dev.grapevine.node.operations.OperationsEndpoint;
+import dev.grapevine.peer.SendCriteria;
+import dev.grapevine.privdata.PrivateDataConfig;
+import dev.grapevine.proto.Changed;
+import dev.grapevine.simulation.bench.Ports;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.HeaderType;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
+import org.hyperledger.fabric.protos.gateway.SubmitRequest;
+import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+import org.hyperledger.fabric.protos.gossip.GossipMessage;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
+import org.hyperledger.fabric.protos.orderer.SeekInfo;
+import org.hyperledger.fabric.protos.peer.BlockAndPrivateData;
+import org.hyperledger.fabric.protos.peer.DeliverGrpc;
+import org.hyperledger.fabric.protos.peer.DeliverResponse;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Private data on running peers. The collection {@code ours} is of Org1 and is pushed to nobody. Every private key and value begins with a
+ * mark, for which the last test searches all that the peers have written and said.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PrivateDataOnPeersTest {
+    private static final String MARK = "c0nf1dent1al";
+    private static final String NOT_AVAILABLE = "private data matching public hash version is not available";
+    private static final Logger PROJECT = (Logger) LoggerFactory.getLogger("dev.grapevine");
+    private static final Queue<String> SAID = new ConcurrentLinkedQueue<>();
+    private static final AppenderBase<ILoggingEvent> LOG = new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+            SAID.add(event.getFormattedMessage()
+                    + (event.getThrowableProxy() == null
+                            ? ""
+                            : ThrowableProxyUtil.asString(event.getThrowableProxy())));
+        }
+    };
+
+    @TempDir
+    static Path folder;
+
+    @AutoClose
+    private static ChaincodeNetwork network;
+
+    private static ScriptedChaincode vault;
+
+    private static ChaincodeNetwork.Peer endorser;
+    private static ChaincodeNetwork.Peer member;
+    private static ChaincodeNetwork.Peer outsider;
+
+    @BeforeAll
+    static void start(@TempDir Path files) throws IOException {
+        LOG.start();
+        PROJECT.addAppender(LOG);
+        PROJECT.setAdditive(false);
+        PROJECT.setLevel(Level.TRACE);
+        network = new ChaincodeNetwork(folder);
+        endorser = network.org1;
+        member = network.strict;
+        outsider = network.org2;
+        Path collections = Files.writeString(files.resolve("collections.json"), """
+            [{"name": "ours", "policy": "OR('Org1MSP.member')", "requiredPeerCount": 0, "maxPeerCount": 0, "memberOnlyRead": true}]
+            """);
+        int port = Ports.free();
+        vault = new ScriptedChaincode(
+                network.deploy("vault", port, "--policy=OR('Org1MSP.peer')", "--collections=" + collections), port);
+    }
+
+    @AfterAll
+    static void stop() throws InterruptedException {
+        vault.close();
+        PROJECT.detachAppender(LOG);
+        PROJECT.setAdditive(true);
+        PROJECT.setLevel(null);
+    }
+
+    private static void invoke(String function, String key) {
+        CommandRun run = endorser.run(
+                "invoke",
+                "-n",
+                "vault",
+                "--transient=key=" + MARK + key,
+                "--transient=value=" + MARK + " of " + key,
+                function,
+                "ours");
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        network.settle();
+    }
+
+    /** Runs a command at a peer, as the administrator of an organisation. */
+    private static CommandRun run(int organisation, ChaincodeNetwork.Peer peer, String... words) {
+        Path admin = network.material.user(organisation, "Admin");
+        return CommandRun.of(Stream.concat(
+                        Stream.of(words),
+                        Stream.of(
+                                "-c",
+                                CHANNEL.name(),
+                                "--peer=" + peer.address,
+                                "--msp-dir=" + admin.resolve("msp"),
+                                "--tls-cert=" + admin.resolve("tls/client.crt"),
+                                "--tls-key=" + admin.resolve("tls/client.key"),
+                                "--msp-id=" + NetworkMaterial.mspId(organisation),
+                                "--tls-ca=" + peer.files().resolve("tls/ca.crt")))
+                .toArray(String[]::new));
+    }
+
+    private static CommandRun get(int organisation, ChaincodeNetwork.Peer peer, String key) {
+        return run(organisation, peer, "ledger", "get", "-n", "vault", "--collection", "ours", MARK + key);
+    }
+
+    private static CompletableFuture<BlockAndPrivateData> deliver(
+            ChaincodeNetwork.Peer client, ChaincodeNetwork.Peer peer, long block) {
+        Connection connection = Connection.open(
+                peer.address,
+                client.admin(),
+                new TlsFiles(
+                        peer.files().resolve("tls/ca.crt"),
+                        client.files().resolve("tls/server.crt"),
+                        client.files().resolve("tls/server.key")));
+        CompletableFuture<BlockAndPrivateData> first = new CompletableFuture<>();
+        SeekInfo.Builder seek = SeekInfo.newBuilder();
+        seek.getStartBuilder().getSpecifiedBuilder().setNumber(block);
+        seek.getStopBuilder().getSpecifiedBuilder().setNumber(block);
+        DeliverGrpc.newStub(connection.channel())
+                .deliverWithPrivateData(new StreamObserver<>() {
+                    @Override
+                    public void onNext(DeliverResponse response) {
+                        first.complete(response.getBlockAndPrivateData());
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        first.completeExceptionally(failure);
+                    }
+
+                    @Override
+                    public void onCompleted() {
+                        first.completeExceptionally(new AssertionError("no block"));
+                    }
+                })
+                .onNext(connection.envelope(
+                        HeaderType.DELIVER_SEEK_INFO,
+                        CHANNEL.name(),
+                        seek.build().toByteString()));
+        return first.orTimeout(1, TimeUnit.MINUTES).whenCompleteAsync((response, failure) -> connection.close());
+    }
+
+    private static void restart(ChaincodeNetwork.Peer peer, PrivateDataConfig config) {
+        peer.running.close();
+        peer.privateData = config;
+        peer.start();
+        eventually(() -> assertThat(peer.running.peers(CHANNEL).join()).hasSize(2));
+    }
+
+    @Test
+    @Order(1)
+    @Tag("case-60")
+    void aMemberFetchesWhatNobodyPushedAndGivesItToClientsOfMembersOnly() {
+        invoke("hide", "a");
+        long block = member.height() - 1;
+
+        assertThat(deliver(member, member, block).join().getPrivateDataMapMap()).containsOnlyKeys(0L);
+        assertThat(deliver(outsider, member, block).join())
+                .matches(BlockAndPrivateData::hasBlock)
+                .matches(response -> response.getPrivateDataMapCount() == 0);
+        assertThat(get(1, member, "a").out().strip()).isEqualTo(MARK + " of a");
+        assertThat(run(1, member, "ledger", "list", "-n", "vault", "--collection", "ours")
+                        .out()
+                        .strip())
+                .isEqualTo(MARK + "a\t" + MARK + " of a");
+        assertThat(get(2, member, "a").err()).contains("only members of collection 'ours'");
+        assertThat(run(1, member, "ledger", "list", "-n", "vault", "--collection", "other")
+                        .err())
+                .contains("has no collection 'other'");
+        SAID.add(member.running
+                .ledger(CHANNEL)
+                .rangePrivate("vault", "ours", "", "", 10)
+                .join()
+                .toString());
+    }
+
+    @Test
+    @Order(2)
+    @Tag("case-63")
+    void aNodeThatHasItSwitchedOffNeitherAsksNorDeliversAndCatchesUpWhenItIsOn() {
+        restart(member, new PrivateDataConfig(false, 20_000));
+        invoke("hide", "b");
+
+        assertThatThrownBy(() -> deliver(member, member, 1).join()).hasMessageContaining("switched off");
+        assertThat(run(1, member, "ledger", "missing").err()).contains("peer.gossip.pvtData.enabled");
+        assertThat(get(1, member, "b").err()).contains(NOT_AVAILABLE);
+
+        restart(member, PrivateDataConfig.defaults());
+        eventually(() -> assertThat(get(1, member, "b").out()).contains(" of b"));
+    }
+
+    @Test
+    @Order(3)
+    @Tag("case-61")
+    @Tag("case-62")
+    void aSetThatNobodyHasIsReportedAndThoseWhoWaitForItAreToldWhenItComes() throws Exception {
+        restart(member, Changed.with(PrivateDataConfig.defaults(), "pullRetryThreshold", Duration.ofSeconds(2)));
+        KVRWSet set = KVRWSet.newBuilder()
+                .addWrites(KVWrite.newBuilder().setKey(MARK + "c").setValue(ByteString.copyFromUtf8(MARK + " of c")))
+                .build();
+        String id = order(set);
+        long block = member.height() - 1;
+        CompletableFuture<BlockAndPrivateData> patient = deliver(endorser, endorser, block);
+        CompletableFuture<LatePrivateData> late = new CompletableFuture<>();
+        Runnable stop = member.running.ledger(CHANNEL).onLatePrivateData(ForkJoinPool.commonPool(), late::complete);
+
+        assertThat(deliver(member, member, block).join().getPrivateDataMapMap())
+                .as("after two seconds, without the set")
+                .isEmpty();
+        CommandRun missing = run(1, member, "ledger", "missing");
+        assertThat(missing.exitCode()).isEqualTo(1);
+        assertThat(missing.out())
+                .contains("collection ours of vault: 1 missing", block + ":0\tvault/ours", endorser.address + ": ");
+        eventually(() -> assertThat(member.meters.scrape())
+                .contains("privdata_missing{channel=\"lab\",chaincode=\"vault\",collection=\"ours\"} 1"));
+        assertThat(page(member, "/network")).contains("\"collection\":\"ours\",\"sets\":1");
+        assertThatThrownBy(() -> member.running
+                        .ledger(CHANNEL)
+                        .getPrivate("vault", "ours", MARK + "c")
+                        .join())
+                .hasMessageContaining(NOT_AVAILABLE)
+                .satisfies(failure -> SAID.add(failure.toString()));
+
+        push(id, set);
+        assertThat(run(1, member, "ledger", "reconcile").exitCode()).isZero();
+
+        assertThat(late.get(1, TimeUnit.MINUTES).keys()).containsExactly(MARK + "c");
+        assertThat(patient.join().hasBlock()).isTrue();
+        assertThat(deliver(member, member, block).join().getPrivateDataMapMap()).containsOnlyKeys(0L);
+        assertThat(run(1, member, "ledger", "missing").exitCode()).isZero();
+        stop.run();
+        SAID.addAll(List.of(missing.out(), late.join().toString()));
+    }
+
+    /** Has a transaction ordered whose set no peer has seen; returns its id. */
+    private static String order(KVRWSet set) {
+        TransactionDraft draft = new TransactionDraft(
+                CHANNEL,
+                "vault",
+                endorser.admin(),
+                ByteString.copyFromUtf8("a nonce"),
+                ChaincodeChanges.together(ChaincodeChanges.of("vault").writePrivate("ours", set)));
+        Envelope transaction = draft.endorsedBy(List.of(
+                NetworkMaterial.identity(endorser.files(), NetworkMaterial.mspId(1), SignatureProvider.fastest())));
+        try (Connection connection = endorser.connect()) {
+            SubmitResponse unused = GatewayGrpc.newBlockingStub(connection.channel())
+                    .submit(SubmitRequest.newBuilder()
+                            .setChannelId(CHANNEL.name())
+                            .setPreparedTransaction(transaction)
+                            .build());
+        }
+        String id = draft.channelHeader().getTxId();
+        assertThat(endorser.running
+                        .ledger(CHANNEL)
+                        .committed(id)
+                        .orTimeout(1, TimeUnit.MINUTES)
+                        .join()
+                        .code())
+                .isEqualTo(TxValidationCode.VALID);
+        network.settle();
+        return id;
+    }
+
+    /** The member pushes a set to both other peers; the outsider must refuse it. */
+    private static void push(String transaction, KVRWSet set) {
+        GossipMessage.Builder message = GossipMessage.newBuilder()
+                .setNonce(1)
+                .setChannel(CHANNEL.bytes())
+                .setTag(GossipMessage.Tag.CHAN_ONLY);
+        message.getPrivateDataBuilder()
+                .getPayloadBuilder()
+                .setTxId(transaction)
+                .setNamespace("vault")
+                .setCollectionName("ours")
+                .setPrivateRwset(set.toByteString());
+        Collection<String> answers = member.running
+                .send(message.build(), new SendCriteria(CHANNEL, 2, 2, Duration.ofMinutes(1), peer -> true))
+                .join()
+                .values();
+        assertThat(answers).anyMatch(answer -> answer.contains("not in collection"));
+        SAID.addAll(answers);
+    }
+
+    private static String page(ChaincodeNetwork.Peer peer, String path) throws IOException, InterruptedException {
+        String address = "127.0.0.1:" + Ports.free();
+        try (OperationsEndpoint endpoint = NodeOperations.start(
+                        new OperationsSettings(Optional.of(address), Optional.empty(), true),
+                        peer.running,
+                        "test",
+                        peer.meters,
+                        new UnchangedLevels())
+                .orElseThrow()) {
+            peer.running.addPagesTo(endpoint.pages());
+            String body = HttpClient.newHttpClient()
+                    .send(
+                            HttpRequest.newBuilder(URI.create("http://" + address + path))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString())
+                    .body();
+            SAID.add(body);
+            return body;
+        }
+    }
+
+    private static final class UnchangedLevels implements LogSpec {
+        @Override
+        public String current() {
+            return "trace";
+        }
+
+        @Override
+        public void activate(String spec) {
+            throw new IllegalArgumentException("the levels stay as they are");
+        }
+    }
+
+    @Test
+    @Order(4)
+    void nothingButTheLedgersOfMembersHasAKeyOrAValueAndNoFileHasAPurgedOne() throws Exception {
+        invoke("purge", "a");
+        assertThat(run(1, member, "snapshot", "request").exitCode()).isZero();
+        eventually(() -> assertThat(run(1, member, "snapshot", "list").out()).contains("no requests"));
+        for (ChaincodeNetwork.Peer peer : List.of(endorser, member, outsider)) {
+            for (String path : List.of("/network", "/metrics", "/healthz")) {
+                page(peer, path);
+            }
+            restart(peer, PrivateDataConfig.defaults());
+        }
+
+        eventually(() -> assertThat(filesWith(MARK + "a", MARK + " of a")).isEmpty());
+        assertThat(filesWith(MARK))
+                .extracting(file -> folder.relativize(file.getParent()).toString())
+                .containsOnly("peer10/ledgers/lab/chain", "peer11/ledgers/lab/chain");
+        assertThat(member.storage().resolve("snapshots/completed/lab")).isNotEmptyDirectory();
+        assertThat(SAID)
+                .anyMatch(line -> line.contains("has purged the key with the hash"))
+                .noneMatch(line -> line.contains(MARK));
+    }
+
+    /** The files of all peers and of the orderer that hold one of some texts. */
+    private static List<Path> filesWith(String... texts) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Stream.of(texts)
+                        .anyMatch(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1)::contains)) {
+                    found.add(file);
+                }
+            }
+        } catch (NoSuchFileException | UncheckedIOException e) {
+            return filesWith(texts);
+        }
+        return found;
+    }
+}
