@@ -84,6 +84,7 @@
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <projectType>application</projectType>
+              <skipNotDeployed>false</skipNotDeployed>
               <outputFormat>json</outputFormat>
               <outputName>grapevine-sbom</outputName>
             </configuration>
