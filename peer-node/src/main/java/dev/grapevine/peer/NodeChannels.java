@@ -1,5 +1,6 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.chain.Chain;
 import dev.grapevine.ledger.chain.LedgerDirectory;
@@ -263,6 +264,7 @@ final class NodeChannels implements ChannelAdministration {
         calls.await(() -> node.join(settings.value(), ledger, new StoredPrivateData(ledger, loop)));
         open.add(served);
         whenOpened.accept(served);
+        PrivateDataTakeover.start(options.node().storage(), ledger, loop, services);
         return Verdict.accepted(channel);
     }
 

@@ -1,5 +1,8 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.ledger.chain.ChannelPrivateData;
+import dev.grapevine.chaincode.definition.DefinitionKeys;
+import dev.grapevine.ledger.state.Space;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,6 +95,25 @@ class GoPeerFolderTest {
         }
 
         assertThat(contents()).containsAllEntriesOf(before);
+    }
+
+    /** The Go peer's organisation has approved chaincodes, which is private data that no other peer here could give. */
+    @ParameterizedTest
+    @ValueSource(strings = {"transientstore", "ledgersData/pvtdataStore"})
+    void hasItsPrivateDataFromEitherOfItsStores(String emptied) throws IOException {
+        unpack("v3.1.5");
+        Files.move(data().resolve(emptied), folder.resolve("aside"));
+        ByteString approvedPackage = DefinitionKeys.packageId("prog#1");
+
+        try (GossipPeer peer = start()) {
+            ChannelPrivateData privateData = peer.parts().channels().open().find(LAB).orElseThrow().ledger().privateData().orElseThrow();
+
+            eventually(() -> {
+                assertThat(privateData.value(new Space(ByteString.copyFromUtf8("_lifecycle"), ByteString.copyFromUtf8("_implicit_org_Org1MSP")), approvedPackage))
+                        .hasValueSatisfying(entry -> assertThat(entry.value().toStringUtf8()).contains("prog_1:"));
+                assertThat(privateData.missingCounts()).isEmpty();
+            });
+        }
     }
 
     @Test

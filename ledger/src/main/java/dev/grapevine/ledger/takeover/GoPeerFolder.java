@@ -1,5 +1,13 @@
 package dev.grapevine.ledger.takeover;
 
+import java.util.function.BiConsumer;
+import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
+import dev.grapevine.ledger.state.Height;
+import java.util.Map;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.privatedata.TransactionSets;
+import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
@@ -8,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 import java.util.stream.Stream;
 
 /** Where a Go peer keeps what below its {@code peer.fileSystemPath}. */
@@ -35,6 +44,10 @@ record GoPeerFolder(Path root) {
         }
     }
 
+    boolean has(ChannelId channel) {
+        return Files.isDirectory(chains().resolve(channel.name()));
+    }
+
     /** Whether the Go peer would open the channel: it is not paused, and not half created or half removed. */
     boolean isActive(ChannelId channel) throws IOException {
         ByteString key = STATUS.concat(ByteString.copyFromUtf8(channel.name()));
@@ -54,5 +67,47 @@ record GoPeerFolder(Path root) {
 
     BlockFiles blocks(ChannelId channel, long from) throws IOException {
         return BlockFiles.open(chains().resolve(channel.name()), from);
+    }
+
+    /** The keys of these rows are the place of the transaction, the chaincode, a zero and the collection. */
+    void readCommittedSets(ChannelId channel, BiConsumer<SetId, ByteString> reader) throws IOException {
+        readRows("ledgersData/pvtdataStore", channel + "\0\2", (key, value) -> {
+            // Each of the place's two numbers has its length before it.
+            int middle = 1 + key.byteAt(0);
+            int end = middle + 1 + key.byteAt(middle);
+            CollectionPvtReadWriteSet set = CollectionPvtReadWriteSet.parseFrom(value);
+            Space collection = new Space(untilZero(key.substring(end)), set.getCollectionNameBytes());
+            reader.accept(new SetId(Height.parse(key.substring(0, end)), collection), set.getRwset());
+        });
+    }
+
+    /** Gives each set with the id of its transaction, with which the key of its row begins. A zero precedes the message in the value. */
+    void readUncommittedSets(ChannelId channel, BiConsumer<ByteString, Map.Entry<Space, ByteString>> reader) throws IOException {
+        readRows("transientstore", channel + "\0P\0", (key, value) -> {
+            TxPvtReadWriteSet sets = TxPvtReadWriteSetWithConfigInfo.parseFrom(value.substring(1)).getPvtRwset();
+            TransactionSets.split(Height.ofBlock(0), sets)
+                    .forEach((id, set) -> reader.accept(untilZero(key), Map.entry(id.collection(), set)));
+        });
+    }
+
+    private interface RowReader {
+        void read(ByteString keyAfterPrefix, ByteString value) throws IOException;
+    }
+
+    private void readRows(String database, String prefix, RowReader reader) throws IOException {
+        ByteString start = ByteString.copyFromUtf8(prefix);
+        LevelDbFiles.read(root.resolve(database), entry -> {
+            if (entry.key().startsWith(start) && entry.value().isPresent()) {
+                reader.read(entry.key().substring(start.size()), entry.value().get());
+            }
+        });
+    }
+
+    private static ByteString untilZero(ByteString text) {
+        int end = 0;
+        while (text.byteAt(end) != 0) {
+            end++;
+        }
+        return text.substring(0, end);
     }
 }

@@ -40,6 +40,11 @@ final class LevelDbFiles {
      */
     record Entry(ByteString key, long sequence, Optional<ByteString> value) {}
 
+    /** Takes entries, and may find them malformed. */
+    interface Reader {
+        void read(Entry entry) throws IOException;
+    }
+
     private LevelDbFiles() {}
 
     /**
@@ -47,7 +52,7 @@ final class LevelDbFiles {
      *
      * @throws IOException if a table is damaged
      */
-    static void read(Path folder, Consumer<Entry> reader) throws IOException {
+    static void read(Path folder, Reader reader) throws IOException {
         if (!Files.isDirectory(folder)) {
             return;
         }
@@ -63,7 +68,7 @@ final class LevelDbFiles {
     }
 
     /** A log consists of blocks, and these of the fragments of write batches. It ends at the first fragment that a crash has torn. */
-    private static void readLog(byte[] log, Consumer<Entry> reader) throws IOException {
+    private static void readLog(byte[] log, Reader reader) throws IOException {
         ByteBuffer numbers = ByteBuffer.wrap(log).order(ByteOrder.LITTLE_ENDIAN);
         ByteString batch = ByteString.EMPTY;
         int at = 0;
@@ -84,17 +89,17 @@ final class LevelDbFiles {
         }
     }
 
-    private static void readBatch(CodedInputStream batch, Consumer<Entry> reader) throws IOException {
+    private static void readBatch(CodedInputStream batch, Reader reader) throws IOException {
         long sequence = batch.readFixed64();
         for (int left = batch.readFixed32(); left > 0; left--) {
             boolean isPut = batch.readRawByte() == PUT;
-            reader.accept(new Entry(
+            reader.read(new Entry(
                     batch.readBytes(), sequence++, isPut ? Optional.of(batch.readBytes()) : Optional.empty()));
         }
     }
 
     /** The footer names the index block, whose values name the data blocks. */
-    private static void readTable(Path file, Consumer<Entry> reader) throws IOException {
+    private static void readTable(Path file, Reader reader) throws IOException {
         byte[] table = Files.readAllBytes(file);
         List<Map.Entry<ByteString, ByteString>> index;
         try {
@@ -111,7 +116,7 @@ final class LevelDbFiles {
                 int keyEnd = row.getKey().size() - Long.BYTES;
                 long sequenceAndKind =
                         row.getKey().substring(keyEnd).newCodedInput().readFixed64();
-                reader.accept(new Entry(
+                reader.read(new Entry(
                         row.getKey().substring(0, keyEnd),
                         sequenceAndKind >>> Byte.SIZE,
                         (byte) sequenceAndKind == PUT ? Optional.of(row.getValue()) : Optional.empty()));
