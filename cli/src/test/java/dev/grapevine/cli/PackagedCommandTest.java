@@ -64,6 +64,11 @@ class PackagedCommandTest {
                         "dev.grapevine.state",
                         "dev.grapevine.ledger",
                         "dev.grapevine.node",
+                        "dev.grapevine.privdata",
+                        "dev.grapevine.chaincode",
+                        "dev.grapevine.replication",
+                        "dev.grapevine.services",
+                        "dev.grapevine.orderer",
                         "dev.grapevine.peer",
                         "dev.grapevine.simulation");
         assertThat(modules).flatExtracting(ModuleDescriptor::packages).doesNotHaveDuplicates();
