@@ -41,7 +41,7 @@ public final class FabricNetwork implements AutoCloseable {
                 new GoPeer("peer0.org1", Organisation.ofPeers(folder, 1), 17151, script),
                 new GoPeer("peer1.org1", Organisation.ofPeers(folder, 1), 17161, script),
                 new GoPeer("peer0.org2", Organisation.ofPeers(folder, 2), 17251, script));
-        this.grapevine = new GrapevineNode(folder, "peer2.org1", 17171, script.environment());
+        this.grapevine = new GrapevineNode(folder, "peer2.org1", Organisation.ofPeers(folder, 1), 17171, script.environment());
     }
 
     /** Starts a new network and waits until all have joined. */
@@ -217,10 +217,17 @@ public final class FabricNetwork implements AutoCloseable {
     /** Starts another node of ours in place of a Go peer of Org1, with its name, keys and address. */
     public GrapevineNode replace(GoPeer peer) {
         peer.wipe();
-        GrapevineNode node = new GrapevineNode(folder(), peer.name(), peer.port(), script.environment());
+        GrapevineNode node = takeOver(peer);
+        join(node);
+        return node;
+    }
+
+    /** Stops a Go peer, and starts a node of ours with its name, keys, address and folder. */
+    public GrapevineNode takeOver(GoPeer peer) {
+        peer.stop();
+        GrapevineNode node = new GrapevineNode(folder(), peer.name(), peer.organisation(), peer.port(), script.environment());
         others.add(node);
         node.start();
-        join(node);
         return node;
     }
 

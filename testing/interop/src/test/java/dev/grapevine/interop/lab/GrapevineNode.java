@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Our node as a process of its own: a peer of Org1, started with the very {@code core.yaml} of the Go peers and the variables that one
+ * Our node as a process of its own, started with the very {@code core.yaml} of the Go peers and the variables that one
  * of them would be given.
  */
 public final class GrapevineNode extends LabPeer {
@@ -34,8 +34,8 @@ public final class GrapevineNode extends LabPeer {
     private @Nullable Process process;
 
     /** @param common variables for all peers of the network */
-    GrapevineNode(Path network, String name, int port, Map<String, String> common) {
-        super(name, Organisation.ofPeers(network, 1), port, new NodeLog(logFile(network, name)));
+    GrapevineNode(Path network, String name, Organisation organisation, int port, Map<String, String> common) {
+        super(name, organisation, port, new NodeLog(logFile(network, name)));
         this.network = network;
         this.common = common;
     }
@@ -118,7 +118,7 @@ public final class GrapevineNode extends LabPeer {
                 "CORE_PEER_TLS_CLIENTROOTCAS_FILES",
                 organisation().tlsAuthority() + " "
                         + Organisation.ofPeers(network, 2).tlsAuthority());
-        all.put("CORE_PEER_GOSSIP_BOOTSTRAP", "localhost:" + (port() == FIRST_PORT ? SECOND_PORT : FIRST_PORT));
+        all.put("CORE_PEER_GOSSIP_BOOTSTRAP", "localhost:" + bootstrapPort());
         all.put("CORE_PEER_GOSSIP_ENDPOINT", "localhost:" + port());
         all.put("CORE_PEER_GOSSIP_EXTERNALENDPOINT", "localhost:" + port());
         all.put("CORE_PEER_GOSSIP_USELEADERELECTION", "true");
@@ -131,6 +131,14 @@ public final class GrapevineNode extends LabPeer {
         all.putAll(common);
         all.putAll(settings());
         return all;
+    }
+
+    /** Org2 has one peer only, which names itself. */
+    private int bootstrapPort() {
+        if (organisation().domain().startsWith("org2")) {
+            return port();
+        }
+        return port() == FIRST_PORT ? SECOND_PORT : FIRST_PORT;
     }
 
     /** The folder with all that it has stored. */
