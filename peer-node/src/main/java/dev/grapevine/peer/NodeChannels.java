@@ -1,6 +1,5 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.chain.Chain;
 import dev.grapevine.ledger.chain.LedgerDirectory;
@@ -8,6 +7,7 @@ import dev.grapevine.ledger.chain.RocksLedger;
 import dev.grapevine.ledger.chain.ValidationSettings;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.peer.health.ChannelFaults;

@@ -1,13 +1,13 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.ledger.chain.ChannelPrivateData;
-import dev.grapevine.chaincode.definition.DefinitionKeys;
-import dev.grapevine.ledger.state.Space;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.chain.ChannelPrivateData;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
@@ -106,11 +106,23 @@ class GoPeerFolderTest {
         ByteString approvedPackage = DefinitionKeys.packageId("prog#1");
 
         try (GossipPeer peer = start()) {
-            ChannelPrivateData privateData = peer.parts().channels().open().find(LAB).orElseThrow().ledger().privateData().orElseThrow();
+            ChannelPrivateData privateData = peer.parts()
+                    .channels()
+                    .open()
+                    .find(LAB)
+                    .orElseThrow()
+                    .ledger()
+                    .privateData()
+                    .orElseThrow();
 
             eventually(() -> {
-                assertThat(privateData.value(new Space(ByteString.copyFromUtf8("_lifecycle"), ByteString.copyFromUtf8("_implicit_org_Org1MSP")), approvedPackage))
-                        .hasValueSatisfying(entry -> assertThat(entry.value().toStringUtf8()).contains("prog_1:"));
+                assertThat(privateData.value(
+                                new Space(
+                                        ByteString.copyFromUtf8("_lifecycle"),
+                                        ByteString.copyFromUtf8("_implicit_org_Org1MSP")),
+                                approvedPackage))
+                        .hasValueSatisfying(entry ->
+                                assertThat(entry.value().toStringUtf8()).contains("prog_1:"));
                 assertThat(privateData.missingCounts()).isEmpty();
             });
         }

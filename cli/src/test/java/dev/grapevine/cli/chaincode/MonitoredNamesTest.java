@@ -1,28 +1,30 @@
 package dev.grapevine.cli.chaincode;
 
-import java.nio.file.Files;
-import dev.grapevine.peer.GossipPeer;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.node.metrics.JvmMeters;
-import java.util.List;
-import dev.grapevine.proto.MspId;
-import dev.grapevine.node.NodeResources;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import dev.grapevine.peer.PeerOptions;
-import dev.grapevine.simulation.bench.Ports;
-import dev.grapevine.node.metrics.PrometheusMeters;
-import dev.grapevine.proto.RecordedNetwork;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.grapevine.node.TestMembers;
-import dev.grapevine.crypto.yaml.YamlText;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.TestMembers;
+import dev.grapevine.node.metrics.JvmMeters;
+import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.simulation.bench.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Every metric and label that config/monitoring asks for is served by a running node that has had the troubles in question. */
 class MonitoredNamesTest {
     private static final Path MONITORING = Path.of("../config/monitoring");
@@ -41,23 +43,32 @@ class MonitoredNamesTest {
     /** Each query, followed by the texts that name its labels. */
     private static List<List<String>> queries() {
         JsonNode dashboard = RecordedNetwork.json(MONITORING.resolve("dashboard.json"));
-        JsonNode alerts = new ObjectMapper().valueToTree(YamlText.parse(RecordedNetwork.bytes(MONITORING.resolve("alerts.yml"))));
+        JsonNode alerts =
+                new ObjectMapper().valueToTree(YamlText.parse(RecordedNetwork.bytes(MONITORING.resolve("alerts.yml"))));
         return Stream.of(dashboard, alerts)
                 .flatMap(file -> file.findParents("expr").stream())
-                .map(query -> List.of(query.get("expr").asText(), query.path("legendFormat").asText() + query.at("/annotations/summary").asText()))
+                .map(query -> List.of(
+                        query.get("expr").asText(),
+                        query.path("legendFormat").asText()
+                                + query.at("/annotations/summary").asText()))
                 .toList();
     }
 
     private static List<String> all(Pattern pattern, String text) {
-        return pattern.matcher(text).results()
+        return pattern.matcher(text)
+                .results()
                 .flatMap(found -> Stream.of(found.group(1).split(", ", -1)))
                 .filter(name -> !OF_PROMETHEUS.contains(name))
                 .toList();
     }
 
     private static void assertAnswers(String scraped, String query, String legend) {
-        List<String> labels = Stream.of(all(SELECTED, query), all(GROUPED, query), all(SHOWN, legend)).flatMap(List::stream).toList();
-        for (String metric : all(METRIC, query).stream().filter(name -> !labels.contains(name)).toList()) {
+        List<String> labels = Stream.of(all(SELECTED, query), all(GROUPED, query), all(SHOWN, legend))
+                .flatMap(List::stream)
+                .toList();
+        for (String metric : all(METRIC, query).stream()
+                .filter(name -> !labels.contains(name))
+                .toList()) {
             assertThat(scraped.lines().filter(line -> line.matches(metric + "[{ ].*")))
                     .as("%s with the labels %s", metric, labels)
                     .anyMatch(series -> labels.stream().allMatch(label -> series.matches(".*[{,]" + label + "=.*")));
@@ -73,7 +84,8 @@ class MonitoredNamesTest {
             JvmMeters.register(network.org1.meters);
             withoutPrivateData.start().join();
             network.deploy("away", Ports.free());
-            assertThat(network.org1.run("query", "-n", "away", "get").exitCode()).isEqualTo(1);
+            assertThat(network.org1.run("query", "-n", "away", "get").exitCode())
+                    .isEqualTo(1);
 
             assertThat(queries()).hasSizeGreaterThan(30);
             eventually(() -> {

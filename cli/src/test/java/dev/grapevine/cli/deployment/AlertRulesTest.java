@@ -1,19 +1,21 @@
 package dev.grapevine.cli.deployment;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The alert rules in config/monitoring. */
 class AlertRulesTest {
-    private static final List<String> ALERTS = Manifests.one("monitoring/alerts.yml").findValuesAsText("alert");
+    private static final List<String> ALERTS =
+            Manifests.one("monitoring/alerts.yml").findValuesAsText("alert");
 
     @Test
     void eachHasAUnitTestInWhichItFiresAndARowInTheManual() throws IOException {

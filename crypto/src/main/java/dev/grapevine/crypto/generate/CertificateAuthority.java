@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Certificate;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509CertificateHolder;
 
@@ -109,8 +110,7 @@ public final class CertificateAuthority {
     /** Fabric judges a chain at the moment when the member's certificate begins, so that must not be before the authority's begins. */
     private static CertificateAuthority existing(
             ByteString der, GeneratedKey key, SubjectTemplate subjects, Validity validity, RandomGenerator random) {
-        X509CertificateHolder certificate =
-                new X509CertificateHolder(org.bouncycastle.asn1.x509.Certificate.getInstance(der.toByteArray()));
+        X509CertificateHolder certificate = new X509CertificateHolder(Certificate.getInstance(der.toByteArray()));
         Instant founded = certificate.getNotBefore().toInstant();
         Validity issued = founded.isAfter(validity.notBefore()) ? new Validity(founded, validity.notAfter()) : validity;
         return new CertificateAuthority(new IssuedCertificate(certificate, key), subjects, issued, random);

@@ -1,14 +1,10 @@
 package dev.grapevine.ledger.takeover;
 
-import java.util.function.BiConsumer;
-import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
-import dev.grapevine.ledger.state.Height;
-import java.util.Map;
-import dev.grapevine.ledger.privatedata.SetId;
-import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.privatedata.TransactionSets;
-import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.privatedata.TransactionSets;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,8 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
+import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
+import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 
 /** Where a Go peer keeps what below its {@code peer.fileSystemPath}. */
 record GoPeerFolder(Path root) {
@@ -82,9 +82,11 @@ record GoPeerFolder(Path root) {
     }
 
     /** Gives each set with the id of its transaction, with which the key of its row begins. A zero precedes the message in the value. */
-    void readUncommittedSets(ChannelId channel, BiConsumer<ByteString, Map.Entry<Space, ByteString>> reader) throws IOException {
+    void readUncommittedSets(ChannelId channel, BiConsumer<ByteString, Map.Entry<Space, ByteString>> reader)
+            throws IOException {
         readRows("transientstore", channel + "\0P\0", (key, value) -> {
-            TxPvtReadWriteSet sets = TxPvtReadWriteSetWithConfigInfo.parseFrom(value.substring(1)).getPvtRwset();
+            TxPvtReadWriteSet sets = TxPvtReadWriteSetWithConfigInfo.parseFrom(value.substring(1))
+                    .getPvtRwset();
             TransactionSets.split(Height.ofBlock(0), sets)
                     .forEach((id, set) -> reader.accept(untilZero(key), Map.entry(id.collection(), set)));
         });

@@ -1,30 +1,30 @@
 package dev.grapevine.ledger.takeover;
 
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.ChannelPrivateData;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.util.HashMap;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.ledger.chain.PushedSet;
-import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.chain.RocksLedger;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.time.Scheduler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Offers a ledger the private data that a Go peer has left, once the blocks that were taken over are validated. The ledger checks each set as it

@@ -1,27 +1,28 @@
 package dev.grapevine.interop;
 
-import java.util.ArrayList;
-import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
+import dev.grapevine.interop.application.Application;
+import dev.grapevine.interop.application.Client;
+import dev.grapevine.interop.application.Submissions;
+import dev.grapevine.interop.chaincode.SampleChaincode;
+import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChainComparison;
-import java.util.function.Consumer;
-import java.time.Duration;
+import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import dev.grapevine.interop.chaincode.SampleChaincode;
-import dev.grapevine.interop.application.Submissions;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.grapevine.interop.application.Application;
-import dev.grapevine.interop.application.Client;
-import dev.grapevine.interop.lab.Await;
-import dev.grapevine.interop.lab.Command;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.junit.jupiter.api.Test;
 
 /** A network of Go peers is replaced one peer after the other, each in its own folder, while an application submits transactions. */
 @FabricScenario
@@ -59,10 +60,15 @@ class ReplacementTest {
             for (LabPeer node : nodes) {
                 ChainComparison.assertSameChain(nodes.get(0), node, height);
                 assertThat(commitHash(node.block(lastOfGoPeers))).isNotEmpty().isEqualTo(commitHash(judgedByGoPeer));
-                assertThat(commitHash(node.block(height - 1))).isNotEmpty().isEqualTo(commitHash(nodes.get(0).block(height - 1)));
+                assertThat(commitHash(node.block(height - 1)))
+                        .isNotEmpty()
+                        .isEqualTo(commitHash(nodes.get(0).block(height - 1)));
                 assertHasAll(node, FIRST, first);
                 assertHasAll(node, SECOND, second);
-                Await.until(SOON, node + " lacks no private data", () -> node.metric("privdata_missing_oldest_seconds").orElse(-1) == 0);
+                Await.until(
+                        SOON,
+                        node + " lacks no private data",
+                        () -> node.metric("privdata_missing_oldest_seconds").orElse(-1) == 0);
             }
             Figures.note("replacement: transactions, blocks", (first + second) + ", " + height);
             assertThat(network.goPeers()).allMatch(address -> chaincode.has(PRIVATE, "old", address));
@@ -73,7 +79,8 @@ class ReplacementTest {
     private static void keep(SampleChaincode chaincode, String key, FabricNetwork network) {
         Command.Result made = chaincode.keep(PRIVATE, key, network.peer0(), List.of());
         assertThat(made.exit()).as(made.errors()).isZero();
-        network.goPeers().forEach(peer -> Await.until(SOON, peer + " has " + key, () -> chaincode.has(PRIVATE, key, peer)));
+        network.goPeers()
+                .forEach(peer -> Await.until(SOON, peer + " has " + key, () -> chaincode.has(PRIVATE, key, peer)));
     }
 
     /** Takes steps while an application submits through a gateway; the number of transactions that were committed. */
@@ -103,7 +110,10 @@ class ReplacementTest {
 
     private static void awaitCaughtUp(FabricNetwork network, LabPeer peer, Submissions load) {
         awaitMore(load, "after the start of " + peer);
-        FabricNetwork.awaitHeight(SOON, network.goPeers().stream().mapToLong(LabPeer::height).max().orElseThrow(), List.of(peer));
+        FabricNetwork.awaitHeight(
+                SOON,
+                network.goPeers().stream().mapToLong(LabPeer::height).max().orElseThrow(),
+                List.of(peer));
     }
 
     private static void awaitMore(Submissions load, String when) {
@@ -114,7 +124,8 @@ class ReplacementTest {
     private static void assertHasAll(LabPeer node, String chaincode, int committed) {
         try (Application application = Client.JAVA.connect(node)) {
             for (int number = 0; number < committed; number++) {
-                assertThat(application.evaluate(chaincode, "get", "key-" + number)).isEqualTo(Integer.toString(number));
+                assertThat(application.evaluate(chaincode, "get", "key-" + number))
+                        .isEqualTo(Integer.toString(number));
             }
         }
     }

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
@@ -77,7 +78,7 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
                     .filter(name -> List.of(DNS_NAME, IP_ADDRESS).contains(name.get(0)))
                     .map(name -> String.valueOf(name.get(1)))
                     .toList();
-        } catch (java.security.cert.CertificateParsingException e) {
+        } catch (CertificateParsingException e) {
             throw new CommandFailure("the names in the peer's TLS certificate cannot be read", e);
         }
     }

@@ -1,5 +1,6 @@
 package dev.grapevine.cli.node.init;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.proto.MspId;
 import java.util.List;
@@ -64,6 +65,6 @@ record CoreYamlText(
 
     /** Values come from the network, so they must not be able to end their string. JSON's strings are YAML's too. */
     private static String quoted(Object value) {
-        return Json.line(com.fasterxml.jackson.databind.node.TextNode.valueOf(value.toString()));
+        return Json.line(TextNode.valueOf(value.toString()));
     }
 }

@@ -41,7 +41,8 @@ public final class FabricNetwork implements AutoCloseable {
                 new GoPeer("peer0.org1", Organisation.ofPeers(folder, 1), 17151, script),
                 new GoPeer("peer1.org1", Organisation.ofPeers(folder, 1), 17161, script),
                 new GoPeer("peer0.org2", Organisation.ofPeers(folder, 2), 17251, script));
-        this.grapevine = new GrapevineNode(folder, "peer2.org1", Organisation.ofPeers(folder, 1), 17171, script.environment());
+        this.grapevine =
+                new GrapevineNode(folder, "peer2.org1", Organisation.ofPeers(folder, 1), 17171, script.environment());
     }
 
     /** Starts a new network and waits until all have joined. */
@@ -225,7 +226,8 @@ public final class FabricNetwork implements AutoCloseable {
     /** Stops a Go peer, and starts a node of ours with its name, keys, address and folder. */
     public GrapevineNode takeOver(GoPeer peer) {
         peer.stop();
-        GrapevineNode node = new GrapevineNode(folder(), peer.name(), peer.organisation(), peer.port(), script.environment());
+        GrapevineNode node =
+                new GrapevineNode(folder(), peer.name(), peer.organisation(), peer.port(), script.environment());
         others.add(node);
         node.start();
         return node;
