@@ -27,17 +27,17 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 
 /**
- * Sees to it that what an endorsed transaction has written privately is kept here and by as many other members as its collections demand, before the
- * endorsement is given away.
+ * Stores the private writes of an endorsed transaction here, and on as many other members as its collections demand, before the endorsement is
+ * given away.
  *
  * @param loop the node's
  * @param self who endorses
  */
 record EndorsedPrivateData(NodeChannels channels, PeerNode node, Scheduler loop, PkiId self) {
-    /** Why a peer that is no member of a collection does not keep its data; others do. */
+    /** The refusal of a set by the ledger of a peer that is no member; the members keep the set. */
     private static final String NO_MEMBER = "not-a-member";
 
-    /** Completes when that is so; fails with an {@link EndorsementException} if it cannot be. */
+    /** Completes when all copies exist; fails with an {@link EndorsementException} if they cannot be made. */
     CompletableFuture<Void> secure(UnpackedProposal call, TxPvtReadWriteSetWithConfigInfo data) {
         ChannelPrivateData own = channels.open()
                 .find(new ChannelId(call.channel()))

@@ -1,6 +1,7 @@
 package dev.grapevine.privdata;
 
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.discovery.PeerSelection;
 import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.privdata.PrivateLedger.Kept;
@@ -8,6 +9,7 @@ import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.PrivatePayload;
+import org.hyperledger.fabric.protos.peer.CollectionConfig;
 
 /**
  * Passes on sets that expire soon. A Go peer never asks for such a set, so if the endorser has pushed the only copy to us, no Go peer would
@@ -50,8 +52,22 @@ final class Relay {
                 .submit(
                         () -> others.stream()
                                 .filter(member -> context.satisfies(member.identity(), kept.members()))
+                                .filter(member -> isNamedByEndorser(set, member))
                                 .toList(),
                         (entitled, fault) -> send(set, kept, entitled == null ? List.of() : entitled, done));
+    }
+
+    /** Our state may be behind the endorser's, so a peer that the endorser's definition lacks gets nothing. That definition can only exclude. */
+    private boolean isNamedByEndorser(PrivatePayload set, Member member) {
+        return set.getCollectionConfigs().getConfigList().stream()
+                .map(CollectionConfig::getStaticCollectionConfig)
+                .filter(collection -> collection.getName().equals(set.getCollectionName()))
+                .limit(1)
+                .allMatch(collection -> SignaturePolicy.compile(
+                                collection.getMemberOrgsPolicy().getSignaturePolicy())
+                        .accepted()
+                        .filter(policy -> context.satisfies(member.identity(), policy))
+                        .isPresent());
     }
 
     private void send(PrivatePayload set, Kept kept, List<Member> entitled, Runnable done) {

@@ -184,13 +184,15 @@ class ModelLedger implements PrivateLedger {
                                         SignaturePolicy.compile(policy).value())))
                         .map(digest -> PvtDataElement.newBuilder()
                                 .setDigest(digest)
-                                .addAllPayload(Stream.ofNullable(
-                                                digest.getBlockSeq() < height
-                                                        ? stored.get(SetName.of(digest))
-                                                        : pushed.get(digest.getTxId()))
-                                        .toList())
+                                .addAllPayload(
+                                        Stream.ofNullable(givable(digest)).toList())
                                 .build())
                         .toList());
+    }
+
+    /** Sets are endorsed at the height of their block, and a pushed set is given from that height on. */
+    private @Nullable ByteString givable(PvtDataDigest digest) {
+        return digest.getBlockSeq() == height ? pushed.get(digest.getTxId()) : stored.get(SetName.of(digest));
     }
 
     @Override

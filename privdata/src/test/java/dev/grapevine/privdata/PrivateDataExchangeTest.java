@@ -257,6 +257,24 @@ class PrivateDataExchangeTest {
     }
 
     @Test
+    void aSetIsNotPassedOnToAMemberThatTheEndorserKnowsToBeRemoved() {
+        channel.with(ORG1, "go1", false).with(ORG2, "go2", false);
+        disk.verdict = Verdict.accepted(new Kept(true, ORG1_AND_ORG2, 3, 1));
+        PrivatePayload.Builder set = SET.toBuilder();
+        set.getCollectionConfigsBuilder()
+                .addConfigBuilder()
+                .getStaticCollectionConfigBuilder()
+                .setName("collA")
+                .getMemberOrgsPolicyBuilder()
+                .setSignaturePolicy(
+                        SignaturePolicy.outOf(1, List.of(SignaturePolicy.role(ORG1.name(), MSPRoleType.MEMBER))));
+
+        push(set.build());
+
+        assertThat(channel.given).containsExactly("go1");
+    }
+
+    @Test
     void theEndorserDoesNotWaitLongForThoseThatItIsPassedOnTo() {
         channel.with(ORG1, "dead", false).silent = true;
         disk.verdict = Verdict.accepted(new Kept(true, ORG1_AND_ORG2, 3, 1));

@@ -151,23 +151,15 @@ class PrivateDataSimulationTest {
             return chain.blocks.stream().flatMap(List::stream);
         }
 
-        /** A peer that is behind may not know yet that an organisation was removed, so whoever was a member once may be given a set. */
+        /** Nobody but the endorser, and organisations that were members at the set's block or have been since. */
         private void nobodyElseHasAnything() {
             for (Peer peer : network.peers) {
                 sets().filter(set -> peer.ledger.stored.containsKey(set.name())
                                 || (peer.ledger.pushed.containsKey(set.transaction())
                                         && endorsers.get(set.name()) != peer))
-                        .filter(set -> !chain.entitles(peer.organisation, set.name(), chain.blocks.size())
-                                && !wasGivenByLaggard(peer, set))
+                        .filter(set -> !chain.entitles(peer.organisation, set.name(), chain.blocks.size()))
                         .forEach(set -> fail("seed " + seed + ": " + peer.address + " has " + set.name()));
             }
-        }
-
-        /** Only in advance of the commit, which drops such a set. */
-        private boolean wasGivenByLaggard(Peer peer, Written set) {
-            return peer.ledger.height() <= set.name().block()
-                    && chain.members(set.name().collection(), peer.ledger.height())
-                            .contains(peer.organisation);
         }
 
         /** Of the sets that have survived: a set whose only copy was with an endorser from outside, or was lost on its way, is nowhere. */

@@ -113,7 +113,16 @@ public final class ChannelPrivateData implements AutoCloseable {
      * @param maxBytes most that is given; a single larger set goes alone, and sets that do not fit are left out
      */
     public List<PvtDataElement> find(List<PvtDataDigest> wanted, Predicate<Policy> mayHave, long maxBytes) {
-        return search(mayHave).find(wanted, maxBytes, intake::expectedHash);
+        long height = state.get().height();
+        List<PvtDataElement> found = search(mayHave).find(wanted, maxBytes, intake::expectedHash);
+        // A commit during the search moves sets out of the transient store, where the search may have missed them.
+        boolean overtaken = state.get()
+                .store()
+                .betweenCommits(() -> wanted.stream()
+                        .map(PvtDataDigest::getBlockSeq)
+                        .anyMatch(block -> Long.compareUnsigned(block, height) >= 0
+                                && state.get().isCommitted(block)));
+        return overtaken ? search(mayHave).find(wanted, maxBytes, intake::expectedHash) : found;
     }
 
     private PrivateSearch search(Predicate<Policy> mayHave) {

@@ -62,7 +62,7 @@ final class PrivateIntake {
                     "not-a-member", tables.settings.organisation() + " is not in collection " + set.collection());
         }
         // Stored first and looked up afterwards: either the commit finds the push, or the push finds the commit.
-        Verdict<Boolean> fresh = tables.pushed.add(set, height.getAsLong());
+        Verdict<Boolean> fresh = tables.pushed.add(set, height.getAsLong(), isBehind);
         Optional<TransactionPosition> committed = now.store()
                 .betweenCommits(() ->
                         tables.chain.positionOf(set.transaction()).filter(place -> now.isCommitted(place.block())));
@@ -162,7 +162,8 @@ final class PrivateIntake {
                                         block,
                                         sender,
                                         tables.now()),
-                                height.getAsLong())
+                                height.getAsLong(),
+                                true)
                         .isAccepted();
         if (now.store().betweenCommits(() -> now.isCommitted(block))) {
             removePushes(now, expected.transaction());

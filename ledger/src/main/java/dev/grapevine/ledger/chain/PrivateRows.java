@@ -8,15 +8,16 @@ import dev.grapevine.proto.Sha256;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** How private data is written down. */
+/** The keys and values of the tables of private data. */
 final class PrivateRows {
     /** The value of a mention where a key was purged: no earlier set may bring the key back. */
     static final byte[] PURGED = {1};
 
-    /** What is known of a pushed set comes before all sets, so that it can be read without them. */
+    /** The notes of pushed sets come before all sets, so that they can be read without the sets. */
     private static final byte NOTE = 0;
 
     private static final byte SET = 1;
+    private static final byte EMBARGO = 2;
     /** Length of a place in a row. */
     static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
@@ -32,7 +33,7 @@ final class PrivateRows {
         return join(notes(), Keys.transaction(transaction));
     }
 
-    /** The beginning of the notes of those for one collection; with the hash of a set, its note. */
+    /** The key of the note of a set with this hash; with an empty hash, the beginning of all notes for the collection. */
     static byte[] note(ByteString transaction, Space collection, ByteString hash) {
         return join(notes(transaction), StateKeys.entry(collection, hash));
     }
@@ -43,11 +44,18 @@ final class PrivateRows {
         return Space.ofQualifiedName(ByteString.copyFrom(note, start, note.length - start - 1 - Sha256.LENGTH));
     }
 
-    /** The key of a pushed set, by that of its note. */
+    /** The key of a pushed set's bytes, by the key of its note. */
     static byte[] pushed(byte[] note) {
         byte[] set = note.clone();
         set[0] = SET;
         return set;
+    }
+
+    /** The key of the height below which a pushed set is given to nobody, by the key of its note or its bytes. */
+    static byte[] embargo(byte[] note) {
+        byte[] row = note.clone();
+        row[0] = EMBARGO;
+        return row;
     }
 
     static byte[] join(byte[] start, byte[] end) {

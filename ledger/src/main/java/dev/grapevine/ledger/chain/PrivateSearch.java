@@ -27,7 +27,9 @@ import org.hyperledger.fabric.protos.gossip.PvtDataElement;
  */
 final class PrivateSearch {
     private final PrivateTables tables;
-    private final CurrentState state;
+    /** Height of the state before any definition was read, so that no set is given by a definition that is older than the set. */
+    private final long height;
+
     private final CollectionLookup collections;
     private final Predicate<Policy> mayHave;
     private final Map<SignaturePolicyEnvelope, Boolean> memberships = new HashMap<>();
@@ -35,7 +37,8 @@ final class PrivateSearch {
     /** @param mayHave whether the one who asks satisfies the member policy of a collection */
     PrivateSearch(PrivateTables tables, CurrentState state, Predicate<Policy> mayHave) {
         this.tables = tables;
-        this.state = state;
+
+        this.height = state.height();
         this.collections = new CollectionLookup(tables.chain, state);
         this.mayHave = mayHave;
     }
@@ -67,7 +70,7 @@ final class PrivateSearch {
         SetId id = new SetId(
                 new Height(digest.getBlockSeq(), digest.getSeqInBlock()),
                 new Space(digest.getNamespaceBytes(), digest.getCollectionBytes()));
-        List<SignaturePolicyEnvelope> known = state.isCommitted(digest.getBlockSeq())
+        List<SignaturePolicyEnvelope> known = isCommitted(digest.getBlockSeq())
                 ? collections.members(id)
                 : collections.today(id.collection()).map(Definition.Collection::membership).stream()
                         .toList();
@@ -97,19 +100,13 @@ final class PrivateSearch {
     private List<ByteString> sets(SetId id, ByteString transaction, Optional<ByteString> hash) {
         long block = id.place().block();
         // A Go peer looks at the first payload only, so the others are left out where the block tells which is right.
-        List<ByteString> waiting =
-                state.isCommitted(block)
-                        ? List.of()
-                        : hash.map(known -> tables
-                                        .chain
-                                        .use(open -> tables.pushed.find(open, transaction, id.collection(), known))
-                                        .stream()
-                                        .toList())
-                                .orElseGet(() -> tables.pushed.find(transaction, id.collection()));
-        // The block may have been committed just now.
-        return waiting.isEmpty() && state.isCommitted(block)
+        return isCommitted(block)
                 ? tables.set(id).stream().toList()
-                : waiting;
+                : tables.pushed.findToGive(transaction, id.collection(), hash.orElse(ByteString.EMPTY), height);
+    }
+
+    private boolean isCommitted(long block) {
+        return Long.compareUnsigned(block, height) < 0;
     }
 
     /** The sets of a block for a peer that fetches the block: those of the collections of which it is a member today. */

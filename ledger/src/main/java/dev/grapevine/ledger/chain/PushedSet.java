@@ -5,13 +5,13 @@ import dev.grapevine.ledger.state.Space;
 import java.time.Instant;
 
 /**
- * Private data that an endorser has pushed, of a transaction that may be ordered or not.
+ * Private data that an endorser has pushed, for a transaction that may never be ordered.
  *
- * @param transaction its id
+ * @param transaction the transaction's id
  * @param set a serialised kvrwset.KVRWSet
  * @param height number of blocks that the endorser had, unsigned
- * @param sender the PKI-ID of whoever has pushed it
- * @param arrival when it came
+ * @param sender the PKI-ID of the peer that has pushed the set
+ * @param arrival when the set came
  */
 public record PushedSet(
         ByteString transaction, Space collection, ByteString set, long height, ByteString sender, Instant arrival) {

@@ -20,15 +20,15 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * The private data that endorsers have pushed and that no committed transaction has claimed (Fabric's transient store). Several sets can be
- * there for one collection of a transaction, since each endorser sends its own: which is the right one, the block tells.
+ * The private data that endorsers have pushed and that no committed transaction has claimed (Fabric's transient store). One collection of a transaction can
+ * have several sets, since each endorser sends its own; the block tells which is right.
  *
  * <p>One thread adds, another removes, any may read.
  */
 final class TransientStore {
     private static final long MAX_BYTES = 512L << 20;
     private static final long MAX_BYTES_OF_SENDER = 64L << 20;
-    /** The least that a set counts, for there is a place for each in indexes. */
+    /** The least that a set is charged, since each takes room in indexes too. */
     private static final int MIN_CHARGE = 1024;
 
     private final ChainStore chain;
@@ -79,10 +79,11 @@ final class TransientStore {
     /**
      * Adds a set, if it is not there already. Not durable before the log is synced.
      *
-     * @param height number of blocks that are here: what the sender says of its own must not make a set immortal
-     * @return whether it was not there before; refused if there is no room for it
+     * @param height of our own chain: the height that the sender claims must not make a set immortal
+     * @param isAhead whether the set was endorsed on a later state than ours
+     * @return whether the set is new; refused if there is no room for it
      */
-    Verdict<Boolean> add(PushedSet pushed, long height) {
+    Verdict<Boolean> add(PushedSet pushed, long height, boolean isAhead) {
         byte[] key = PrivateRows.note(pushed.transaction(), pushed.collection(), Sha256.of(pushed.set()));
         Note note = new Note(
                 height, pushed.arrival().getEpochSecond(), Math.max(pushed.set().size(), MIN_CHARGE), pushed.sender());
@@ -97,6 +98,9 @@ final class TransientStore {
         }
         chain.write((open, batch) -> {
             batch.put(open.of(Table.TRANSIENT), key, note.toBytes());
+            if (isAhead) {
+                batch.put(open.of(Table.TRANSIENT), PrivateRows.embargo(key), Keys.number(pushed.height()));
+            }
             batch.put(
                     open.of(Table.TRANSIENT),
                     PrivateRows.pushed(key),
@@ -106,12 +110,26 @@ final class TransientStore {
         return Verdict.accepted(true);
     }
 
-    /** The sets that were pushed for a collection of a transaction. */
-    List<ByteString> find(ByteString transaction, Space collection) {
+    /**
+     * The sets that were pushed for a collection of a transaction and may be given away. A set that was endorsed on a later state than ours may
+     * not: a definition that we have yet to commit may have removed a member.
+     *
+     * @param hash of the one set that is wanted; empty for all
+     * @param height of our state
+     */
+    List<ByteString> findToGive(ByteString transaction, Space collection, ByteString hash, long height) {
         return chain.use(open -> {
             List<ByteString> found = new ArrayList<>();
-            byte[] start = PrivateRows.pushed(PrivateRows.note(transaction, collection, ByteString.EMPTY));
-            TableRows.each(open, Table.TRANSIENT, start, (key, set) -> found.add(ByteString.copyFrom(set)));
+            TableRows.each(
+                    open,
+                    Table.TRANSIENT,
+                    PrivateRows.pushed(PrivateRows.note(transaction, collection, hash)),
+                    (key, set) -> {
+                        byte[] embargo = TableRows.get(open, Table.TRANSIENT, PrivateRows.embargo(key));
+                        if (embargo == null || Long.compareUnsigned(height, Keys.number(embargo)) >= 0) {
+                            found.add(ByteString.copyFrom(set));
+                        }
+                    });
             return found;
         });
     }
@@ -179,6 +197,7 @@ final class TransientStore {
             if (which.test(note)) {
                 batch.delete(open.of(Table.TRANSIENT), key);
                 batch.delete(open.of(Table.TRANSIENT), PrivateRows.pushed(key));
+                batch.delete(open.of(Table.TRANSIENT), PrivateRows.embargo(key));
                 charge(note, -1);
             }
         });

@@ -6,10 +6,12 @@ import static dev.grapevine.ledger.chain.PrivateDataChannel.ORG3;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.SECRET;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.basic;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.collection;
+import static dev.grapevine.ledger.chain.PrivateDataChannel.digest;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.set;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.ledger.chain.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.MspId;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,6 +96,20 @@ class OldSetsTest {
         assertThat(channel.data.set(place, space("ours")))
                 .contains(set("k2", "two", "k3", "three").toByteString());
         assertThat(channel.missing()).isEmpty();
+    }
+
+    @Test
+    void aPeerThatIsBehindGivesNoPushToAMemberThatTheBlocksToComeRemove() {
+        Proposed later = channel.propose(basic().writePrivate("ours", SECRET));
+        channel.push("endorser", later.id(), "ours", SECRET.toByteString(), channel.height() + 1);
+        PvtDataDigest.Builder asked =
+                digest("ours", new Height(channel.height() + 1, 0)).setTxId(later.id());
+        assertThat(channel.ask(ORG2, asked).get(0).getPayloadList()).isEmpty();
+
+        channel.define(collection("ours", ORG1, ORG3));
+
+        assertThat(channel.ask(ORG2, asked)).isEmpty();
+        assertThat(channel.ask(ORG3, asked).get(0).getPayloadList()).hasSize(1);
     }
 
     @Test

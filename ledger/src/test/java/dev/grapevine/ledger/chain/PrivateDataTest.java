@@ -103,7 +103,7 @@ class PrivateDataTest {
     @Tag("case-7")
     void aSetOfACollectionToComeIsGivenOnceThatIsKnown() {
         Proposed transaction = channel.propose(basic().writePrivate("new", SECRET));
-        assertThat(channel.push("peer0", transaction.id(), "new", S, channel.height() + 3)
+        assertThat(channel.push("peer0", transaction.id(), "new", S, channel.height() + 1)
                         .isAccepted())
                 .isTrue();
         assertThat(channel.ask(ORG2, next("new", transaction)).get(0).getPayloadList())
