@@ -18,6 +18,7 @@ import java.util.function.Predicate;
  */
 final class PrematureBlocks {
     private static final long MAX_BYTES = 32L << 20;
+    private static final long MIN_CHARGE_BYTES = 4096;
 
     /** A block that waits, and who is told its verdict in the end. */
     record Held(
@@ -45,7 +46,7 @@ final class PrematureBlocks {
 
         /** The ordering service's stream bounds and accounts for its own blocks. */
         private long charge() {
-            return source == BlockSource.ORDERING_SERVICE ? 0 : block.size();
+            return source == BlockSource.ORDERING_SERVICE ? 0 : Math.max(block.size(), MIN_CHARGE_BYTES);
         }
 
         void giveUp() {

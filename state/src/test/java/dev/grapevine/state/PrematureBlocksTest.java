@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class PrematureBlocksTest {
-    private final SharedBytes memory = new SharedBytes(() -> 7_000);
+    private final SharedBytes memory = new SharedBytes(() -> 35_000);
     private final PrematureBlocks blocks = new PrematureBlocks(memory);
     private final List<Long> givenUp = new ArrayList<>();
 
@@ -20,7 +20,7 @@ class PrematureBlocksTest {
         return new PrematureBlocks.Held(
                 source,
                 number,
-                ByteString.copyFrom(new byte[1000]),
+                ByteString.copyFrom(new byte[5000]),
                 new BlockVerdict.Premature(lastConfig),
                 verdict -> givenUp.add(number));
     }
@@ -31,12 +31,12 @@ class PrematureBlocksTest {
 
         assertThat(givenUp).as("unsigned: -1 is the largest of all").containsExactly(9L, -1L);
         assertThat(blocks.release(6)).extracting(PrematureBlocks.Held::number).containsExactly(6L, 7L, 8L);
-        assertThat(memory.limit(0)).isEqualTo(3_500);
+        assertThat(memory.limit(0)).isEqualTo(17_500);
     }
 
     @Test
     void blocksOfTheStreamKeepTheirPlaceUntilTheStreamEnds() {
-        memory.take(7_000);
+        memory.take(35_000);
         blocks.hold(block(BlockSource.ORDERING_SERVICE, 9, 5));
         blocks.hold(block(BlockSource.STATE_TRANSFER, 7, 5));
         assertThat(givenUp).containsExactly(7L);

@@ -37,7 +37,6 @@ final class PrivateSearch {
     /** @param mayHave whether the one who asks satisfies the member policy of a collection */
     PrivateSearch(PrivateTables tables, CurrentState state, Predicate<Policy> mayHave) {
         this.tables = tables;
-
         this.height = state.height();
         this.collections = new CollectionLookup(tables.chain, state);
         this.mayHave = mayHave;
