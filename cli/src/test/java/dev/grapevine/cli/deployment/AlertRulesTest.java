@@ -3,6 +3,9 @@ package dev.grapevine.cli.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.Json;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +14,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** The alert rules in config/monitoring. */
+/** The alert rules and the queries of the dashboard, as Prometheus takes them. */
 class AlertRulesTest {
     private static final List<String> ALERTS =
             Manifests.one("monitoring/alerts.yml").findValuesAsText("alert");
@@ -27,11 +31,32 @@ class AlertRulesTest {
 
     @Test
     void passTheirUnitTests() throws Exception {
+        assertPromtoolAccepts("test", "rules", "alerts-test.yml");
+    }
+
+    @Test
+    void theDashboardsQueriesParse(@TempDir Path folder) throws Exception {
+        ObjectNode file = Json.object();
+        ArrayNode rules =
+                file.putArray("groups").addObject().put("name", "dashboard").putArray("rules");
+        for (String query : Manifests.one("monitoring/dashboard.json").findValuesAsText("expr")) {
+            rules.addObject()
+                    .put("record", "panel" + rules.size())
+                    .put("expr", query.replace("$__rate_interval", "1m"));
+        }
+
+        assertPromtoolAccepts(
+                "check",
+                "rules",
+                Files.writeString(folder.resolve("rules.yml"), file.toString()).toString());
+    }
+
+    private static void assertPromtoolAccepts(String verb, String noun, String file) throws Exception {
         assumeTrue(
                 Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
                 "needs promtool on the path");
-        Process promtool = new ProcessBuilder("promtool", "test", "rules", "alerts-test.yml")
+        Process promtool = new ProcessBuilder("promtool", verb, noun, file)
                 .directory(Manifests.CONFIG.resolve("monitoring").toFile())
                 .redirectErrorStream(true)
                 .start();

@@ -123,8 +123,11 @@ record CertificateFolder(Path folder) {
                         + " --from"));
     }
 
-    /** The TLS authorities of all organisations whose folders lie beside this one's. */
+    /** The TLS authorities of all organisations whose folders lie beside this one's. In any other layout, those places are somebody else's. */
     Stream<Path> neighbouringTlsAuthorities() {
+        if (!organisation().resolve("..").normalize().endsWith("peerOrganizations")) {
+            return Stream.empty();
+        }
         return Stream.of("peerOrganizations", "ordererOrganizations")
                 .flatMap(kind -> Listing.entries(network().resolve(kind)))
                 .flatMap(organisation -> Listing.files(organisation.resolve("msp/tlscacerts")));

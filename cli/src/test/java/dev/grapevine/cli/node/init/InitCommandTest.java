@@ -3,11 +3,13 @@ package dev.grapevine.cli.node.init;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
@@ -214,6 +216,10 @@ class InitCommandTest {
         Path keystore = Files.createDirectories(organizations.resolve("fabric-ca/org1/msp/keystore"));
         Files.move(organisation.resolve("ca/priv_sk"), keystore.resolve("1f_sk"));
         Files.move(organisation.resolve("tlsca/priv_sk"), keystore.resolve("2e_sk"));
+        Files.write(keystore.resolve("IssuerSecretKey"), new byte[] {-1, 0, 7});
+        Files.write(
+                keystore.resolve("IssuerRevocationPrivateKey"),
+                Pem.encode("PRIVATE KEY", ByteString.copyFromUtf8("of Idemix")).toByteArray());
         Path registrar = Files.createDirectories(organisation.resolve("msp/keystore"));
         Files.write(
                 registrar.resolve("3d_sk"),
@@ -227,7 +233,8 @@ class InitCommandTest {
 
     @Test
     void believesNoNodeOfAnUnknownAuthority(@TempDir Path alone) throws IOException {
-        Path organisation = org1.material().writeTo(alone);
+        Path organisation = org1.material().writeInto(alone.resolve("mine/org1.example"));
+        ordering.material().writeTo(alone);
         Path authority = ordering.folder().resolve("tlsca/tlsca.orderer.example-cert.pem");
 
         assertRefused(
