@@ -16,6 +16,9 @@ final class GuardedJob {
     /** How long a process that is asked to end may take. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    /** How long the system may take to reap orphans; a container without an init process never does. */
+    private static final Duration REAPING = Duration.ofSeconds(3);
+
     private static final Duration LOOK = Duration.ofMillis(200);
 
     private final ProcessFamily family = new ProcessFamily();
@@ -53,6 +56,11 @@ final class GuardedJob {
         while (!others.isEmpty()) {
             LockSupport.parkNanos(LOOK.toNanos());
             others = family.living();
+        }
+        // A pid file or 'kill -0' takes a zombie for a running program, and the next holder of the lease may look so.
+        long deadline = System.nanoTime() + REAPING.toNanos();
+        while (!family.isReaped() && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(LOOK.toNanos());
         }
         return code;
     }

@@ -36,10 +36,16 @@ final class ProcessFamily {
         ProcessHandle.allProcesses()
                 .filter(each -> read(each, "environ").contains(mark))
                 .forEach(found::add);
-        found.removeIf(each -> !each.isAlive() || isDefunct(each));
+        found.removeIf(each -> !each.isAlive());
         known.clear();
         known.addAll(found);
+        found.removeIf(ProcessFamily::isDefunct);
         return found;
+    }
+
+    /** Whether every process that {@link #living} has seen is gone from the system's table, where a zombie still has its number. */
+    synchronized boolean isReaped() {
+        return known.stream().noneMatch(ProcessHandle::isAlive);
     }
 
     /** Whether a process is a zombie: a container may have no init process that reaps it. */

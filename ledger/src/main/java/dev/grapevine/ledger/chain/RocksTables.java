@@ -50,6 +50,8 @@ final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
             // A power cut spoils what was not synced, wherever in the log. The chain's noted height tells whether
             // all synced blocks survived.
             .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
+            // The log keeps its buffer for good, and by default that grows to a megabyte in every channel.
+            .setWritableFileMaxBufferSize(MIB / 4)
             .setAtomicFlush(true)
             .setMaxTotalWalSize(128 * MIB)
             .setMaxBackgroundJobs(2)
