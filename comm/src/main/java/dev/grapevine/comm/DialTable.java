@@ -126,7 +126,7 @@ final class DialTable {
 
     /** Connecting, the ping and the handshake have their time-outs; twice that is for ever. */
     private long latestEnd() {
-        Duration longest = config.dialTimeout().plus(config.connTimeout().multipliedBy(2));
+        Duration longest = config.dialTimeout().plus(config.connTimeout().multipliedBy(1 + Dialer.MOST_PATIENCE));
         return scheduler.nanoTime() + longest.multipliedBy(2).toNanos();
     }
 

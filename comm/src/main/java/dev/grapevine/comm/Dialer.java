@@ -1,20 +1,31 @@
 package dev.grapevine.comm;
 
 import dev.grapevine.crypto.IdentityStore;
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Call;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches peers: connect, ping, stream, handshake, and whether the one who answers may be there. */
 final class Dialer {
+    /** The handshake's time-out for an endpoint grows to this multiple at most. */
+    static final int MOST_PATIENCE = 4;
+
     private final Transport transport;
     private final CommConfig config;
     private final Handshake.Terms terms;
     private final IdentityStore identities;
+    /**
+     * The multiple of the time-out for each endpoint whose last handshake took too long. With a fixed time-out, an overloaded peer would be
+     * given one handshake after the other and finish none.
+     */
+    private final Map<String, Integer> patience = BoundedMap.ofLastPut(CommLimits.DIALS);
 
     Dialer(Transport transport, CommConfig config, Handshake.Terms terms) {
         this.transport = transport;
@@ -41,15 +52,25 @@ final class Dialer {
                 answer -> transport.dial(peer.endpoint(), config.dialTimeout(), config.connTimeout(), answer),
                 stream -> {
                     if (stream.isAccepted()) {
-                        Handshake.begin(
-                                terms,
-                                new GuardedStream(stream.value(), terms.scheduler()),
-                                probe,
-                                proven -> done.accept(proven.then(Dialer::noProbe)));
+                        shakeHands(peer.endpoint(), stream.value(), probe, done);
                     } else {
                         done.accept(Verdict.rejected(stream.rejection()));
                     }
                 });
+    }
+
+    private void shakeHands(
+            String endpoint, FrameStream stream, boolean probe, Consumer<Verdict<AuthenticatedStream>> done) {
+        int multiple = patience.getOrDefault(endpoint, 1);
+        Duration timeout = config.connTimeout().multipliedBy(multiple);
+        Handshake.begin(terms, new GuardedStream(stream, terms.scheduler()), probe, timeout, proven -> {
+            if (!proven.isAccepted() && proven.rejection().reason().equals(Handshake.TIMED_OUT)) {
+                patience.put(endpoint, Math.min(MOST_PATIENCE, 2 * multiple));
+            } else if (proven.isAccepted() && !probe) {
+                patience.remove(endpoint);
+            }
+            done.accept(proven.then(Dialer::noProbe));
+        });
     }
 
     private static Verdict<AuthenticatedStream> noProbe(AuthenticatedStream proven) {

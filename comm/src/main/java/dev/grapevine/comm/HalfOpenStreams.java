@@ -41,7 +41,7 @@ final class HalfOpenStreams {
     void accept(FrameStream stream) {
         makeRoom();
         String connection = stream.remoteAddress();
-        Handshake handshake = Handshake.begin(terms, stream, false, verdict -> {
+        Handshake handshake = Handshake.begin(terms, stream, false, terms.timeout(), verdict -> {
             open.remove(stream);
             settle(stream, verdict);
         });

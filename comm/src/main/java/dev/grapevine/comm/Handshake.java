@@ -40,6 +40,8 @@ final class Handshake implements FrameStream.Listener {
             int maxBytes,
             Duration timeout) {}
 
+    static final String TIMED_OUT = "handshake-timeout";
+
     private final Terms terms;
     private final FrameStream stream;
     private final Consumer<Verdict<AuthenticatedStream>> done;
@@ -59,20 +61,23 @@ final class Handshake implements FrameStream.Listener {
      * Shakes hands over a stream that has just been opened.
      *
      * @param probe whether to tell the other side that we will hang up afterwards
+     * @param timeout how long the other side may take to introduce itself
      * @param done called once, and not before this method returns: at the timeout, or when the other side's introduction has been
      *     examined. It must take the stream over if it is given one
      */
     static Handshake begin(
-            Terms terms, FrameStream stream, boolean probe, Consumer<Verdict<AuthenticatedStream>> done) {
+            Terms terms,
+            FrameStream stream,
+            boolean probe,
+            Duration timeout,
+            Consumer<Verdict<AuthenticatedStream>> done) {
         Handshake handshake = new Handshake(terms, stream, done);
-        handshake.start(probe);
+        handshake.start(probe, timeout);
         return handshake;
     }
 
-    private void start(boolean probe) {
-        deadline.set(
-                terms.timeout,
-                () -> fail("handshake-timeout", "no valid introduction within " + terms.timeout.toMillis() + " ms"));
+    private void start(boolean probe, Duration timeout) {
+        deadline.set(timeout, () -> fail(TIMED_OUT, "no valid introduction within " + timeout.toMillis() + " ms"));
         stream.listen(this);
         stream.send(terms.introduction.message(stream.localTlsHash(), probe).wire());
         stream.request(1);

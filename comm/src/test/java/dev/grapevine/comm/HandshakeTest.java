@@ -291,6 +291,20 @@ class HandshakeTest {
     }
 
     @Test
+    void waitsLongerForAPeerWhoseLastHandshakeTookTooLong() {
+        World.Node peer = world.node("peer");
+        World.Node busy = world.node("busy");
+        world.faults.setLatency(Duration.ofMillis(1500));
+
+        for (int second = 0; second < 20 && !peer.isLinkedWith(busy); second++) {
+            peer.send(Messages.control(second), busy);
+            world.run(Duration.ofSeconds(1));
+        }
+
+        assertThat(peer.isLinkedWith(busy)).isTrue();
+    }
+
+    @Test
     void refusesAnIdentityThatIsTooLongToBeRead() {
         introduce(introduction(
                 conn -> conn.setIdentity(ByteString.copyFrom(new byte[IdentityStore.MAX_IDENTITY_BYTES + 1]))));
