@@ -76,6 +76,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
 
     public final FairLimit memory;
     public Optional<Rejection> stranger = Optional.empty();
+    public Optional<RuntimeException> readFault = Optional.empty();
     public boolean hasState = true;
     public int openMoments;
 
@@ -159,6 +160,9 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     }
 
     private NavigableMap<ByteString, StateEntry> keys(Space space) {
+        if (readFault.isPresent()) {
+            throw readFault.get();
+        }
         return state.computeIfAbsent(space, first -> new TreeMap<>(ByteString.unsignedLexicographicalComparator()));
     }
 

@@ -129,6 +129,9 @@ public final class Conversation implements ChaincodeStream.Transaction {
         } catch (MemoryAccount.ExceededException | IllegalStateException e) {
             // The chaincode must not go on as if a key were missing, when the ledger has been closed for example.
             fail(EndorsementException.text(e));
+        } catch (RuntimeException e) {
+            log.error("a request of chaincode {} could not be answered", invocation.chaincode(), e);
+            fail("this peer has failed at " + request.getType() + ": " + e);
         }
     }
 

@@ -12,6 +12,8 @@ import dev.grapevine.chaincode.OfflineEndorser;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Rejection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -196,6 +198,16 @@ class EndorserTest {
         assertThat(refusal(answer)).endsWith(ChaincodeStream.TIMEOUT);
         assertThat(peer.said.get(peer.said.size() - 1).getPayload().toStringUtf8())
                 .endsWith("no ledger context");
+    }
+
+    @Test
+    void aFaultOfThePeerEndsTheTransactionAtOnce() {
+        CompletableFuture<Answer> answer = peer.propose(proposal("shop"));
+        peer.readFault = Optional.of(new UncheckedIOException(new IOException("the disk is gone")));
+
+        say(ChaincodeMessage.Type.GET_STATE, GetState.newBuilder().setKey("key").build());
+
+        assertThat(refusal(answer)).contains("this peer has failed at GET_STATE", "the disk is gone");
     }
 
     @Test

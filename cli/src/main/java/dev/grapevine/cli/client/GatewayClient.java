@@ -66,9 +66,11 @@ public record GatewayClient(Connection connection, String channel) {
         }
     }
 
-    private record Proposed(String id, SignedProposal signed) {}
+    /** A signed proposal and its transaction id. */
+    public record Proposed(String id, SignedProposal signed) {}
 
-    private Proposed propose(Call call) {
+    /** Signs the proposal of a call. */
+    public Proposed propose(Call call) {
         Proposal proposal =
                 new PeerClient(connection).proposal(channel, call.chaincode(), call.input(), call.transientData());
         ByteString bytes = proposal.toByteString();
@@ -146,7 +148,8 @@ public record GatewayClient(Connection connection, String channel) {
         return status(transaction.id());
     }
 
-    private CommitStatusResponse status(String id) {
+    /** Waits until the peer has committed a transaction, and gives its verdict. */
+    public CommitStatusResponse status(String id) {
         ByteString request = CommitStatusRequest.newBuilder()
                 .setTransactionId(id)
                 .setChannelId(channel)

@@ -11,8 +11,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
 
 /** The chaincode of the demonstration, as its administrator deploys it and its clients call it. */
 final class DemoClaims {
@@ -32,7 +33,7 @@ final class DemoClaims {
         }
     }
 
-    /** The command that deploys the contract, without the options for peers and caller. */
+    /** The command that deploys the contract, without the options for peer and caller. */
     List<String> deployment() {
         return List.of(
                 "chaincode", "deploy", "-c", DemoNetwork.CHANNEL, "-n", DemoNetwork.CHAINCODE, "--address", address);
@@ -42,7 +43,6 @@ final class DemoClaims {
     void deploy() {
         List<String> words = new ArrayList<>(deployment());
         words.addAll(network.administrator());
-        network.peers().stream().skip(1).forEach(peer -> words.add("--install-on=" + peer.address()));
         StringWriter said = new StringWriter();
         if (Grapevine.run(new PrintWriter(said), words) != 0) {
             throw new CommandFailure("the contract cannot be deployed: " + said);
@@ -51,47 +51,36 @@ final class DemoClaims {
         network.add(new DemoContract(address, text.substring(text.lastIndexOf(' ') + 1), log));
     }
 
-    /** Whether the contract answers through the gateway of the first peer. */
+    /** Whether the contract answers. */
     boolean answers() {
-        try {
-            return owner(network.peers().get(0), "anything").isEmpty();
+        try (Connection connection = connect()) {
+            return new GatewayClient(connection, DemoNetwork.CHANNEL)
+                    .evaluate(call("owner", "anything"))
+                    .isEmpty();
         } catch (CommandFailure notYet) {
             return false;
         }
     }
 
-    private String owner(DemoPeer peer, String name) {
-        try (Connection connection = network.connect(peer, "User1")) {
-            return new GatewayClient(connection, DemoNetwork.CHANNEL)
-                    .evaluate(Call.of(DemoNetwork.CHAINCODE, List.of("owner", name)))
-                    .toStringUtf8();
+    /** Has each rival's claim of one name endorsed before any claim is ordered; gives the verdict on each. */
+    List<String> race(String name, List<String> rivals) {
+        try (Connection connection = connect()) {
+            GatewayClient gateway = new GatewayClient(connection, DemoNetwork.CHANNEL);
+            Map<String, GatewayClient.Endorsed> claims = new LinkedHashMap<>();
+            rivals.forEach(rival -> claims.put(rival, gateway.endorse(call("claim", name, rival), List.of())));
+            return claims.entrySet().stream()
+                    .map(claim -> claim.getKey() + " "
+                            + gateway.order(claim.getValue()).getResult())
+                    .toList();
         }
     }
 
-    /** Has each rival's claim of one name endorsed, at the peers in turn, before any claim is ordered; gives the verdict on each. */
-    List<String> race(String name, List<String> rivals) {
-        List<Connection> connections = network.peers().stream()
-                .limit(rivals.size())
-                .map(peer -> network.connect(peer, "User1"))
-                .toList();
-        try {
-            List<GatewayClient> gateways = IntStream.range(0, rivals.size())
-                    .mapToObj(rival ->
-                            new GatewayClient(connections.get(rival % connections.size()), DemoNetwork.CHANNEL))
-                    .toList();
-            List<GatewayClient.Endorsed> claims = IntStream.range(0, rivals.size())
-                    .parallel()
-                    .mapToObj(rival -> gateways.get(rival)
-                            .endorse(
-                                    Call.of(DemoNetwork.CHAINCODE, List.of("claim", name, rivals.get(rival))),
-                                    List.of()))
-                    .toList();
-            return IntStream.range(0, rivals.size())
-                    .mapToObj(rival -> rivals.get(rival) + " "
-                            + gateways.get(0).order(claims.get(rival)).getResult())
-                    .toList();
-        } finally {
-            connections.forEach(Connection::close);
-        }
+    /** The first peer runs the contract; the other peers only validate. */
+    private Connection connect() {
+        return network.connect(network.peers().get(0), "User1");
+    }
+
+    private static Call call(String... words) {
+        return Call.of(DemoNetwork.CHAINCODE, List.of(words));
     }
 }

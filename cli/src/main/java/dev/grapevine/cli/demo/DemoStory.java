@@ -76,7 +76,7 @@ final class DemoStory {
     /** Transactions that have read the same version of a key and write it: one can be valid. */
     private void race() {
         waitFor("the contract to answer", claims::answers);
-        table.say(RIVALS.size() + " clients call the contract through the peers' gateways; each finds '" + KEY
+        table.say(RIVALS.size() + " clients call the contract through peer0's gateway; each finds '" + KEY
                 + "' free and claims it");
         table.say("the ledger decides: " + String.join(", ", claims.race(KEY, RIVALS)));
         ordered += RIVALS.size();

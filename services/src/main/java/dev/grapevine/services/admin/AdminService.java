@@ -179,7 +179,7 @@ public final class AdminService extends MemberAdmin {
     }
 
     private boolean sees(ChannelId channel, ByteString identity) {
-        return peers.inChannel(channel).join().stream()
+        return VisiblePeers.await(peers.inChannel(channel)).stream()
                 .anyMatch(peer -> peer.signed().getIdentity().equals(identity));
     }
 

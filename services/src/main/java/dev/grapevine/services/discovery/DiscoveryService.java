@@ -133,7 +133,7 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
     private QueryResult answerLocal(Query query) {
         return query.getQueryCase() == Query.QueryCase.LOCAL_PEERS
                 ? QueryResult.newBuilder()
-                        .setMembers(VisiblePeer.byOrganisation(peers.all().join()))
+                        .setMembers(VisiblePeer.byOrganisation(VisiblePeers.await(peers.all())))
                         .build()
                 : error("unknown or missing request type");
     }
@@ -152,7 +152,7 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
 
     private QueryResult members(ChaincodeInterest filter, ServedChannel channel) {
         Verdict<List<VisiblePeer>> members = filter.getChaincodesCount() == 0
-                ? Verdict.accepted(peers.inChannel(channel.id()).join())
+                ? Verdict.accepted(VisiblePeers.await(peers.inChannel(channel.id())))
                 : planner(channel, filter).map(EndorsementPlanner::endorsers);
         return members.isAccepted()
                 ? QueryResult.newBuilder()
@@ -180,7 +180,7 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
 
     /** Clients dial endorsers themselves, so a peer without an external endpoint is of no use to them. */
     private Verdict<EndorsementPlanner> planner(ServedChannel channel, ChaincodeInterest interest) {
-        List<VisiblePeer> reachable = peers.inChannel(channel.id()).join().stream()
+        List<VisiblePeer> reachable = VisiblePeers.await(peers.inChannel(channel.id())).stream()
                 .filter(peer -> peer.member().hasExternalEndpoint())
                 .toList();
         return EndorsementPlanner.of(channel, reachable, interest);

@@ -19,13 +19,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same calls through our node's gateway and through that of a Go peer of the same organisation, in turns. Neither runs the chaincode.
+ * The same calls through our node's gateway and through that of a Go peer of the same organisation, in turns. Both run the chaincode.
  * Each turn takes {@code -Dinterop.turn}, five seconds for each kind of call where that is not given.
  */
 @FabricScenario
 class GatewaySpeedTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Duration TURN = Duration.parse(System.getProperty("interop.turn", "PT5S"));
+    private static final Duration WARM_UP = Duration.parse(System.getProperty("interop.warm", TURN.toString()));
     private static final int TURNS = 3;
     private static final int TOGETHER = 32;
     private static final int BLOCK = 100;
@@ -34,9 +35,10 @@ class GatewaySpeedTest {
     @Test
     void ourGatewayBesideAGoGateway() {
         try (FabricNetwork network = FabricNetwork.start("gateway-speed");
-                SampleChaincode chaincode =
-                        SampleChaincode.install(network, List.of(network.peer0(), network.peer0OfOrg2()))) {
-            GrapevineNode node = network.joinGrapevine();
+                SampleChaincode chaincode = SampleChaincode.install(
+                        network,
+                        List.of(network.peer0(), network.peer1(), network.peer0OfOrg2(), network.joinGrapevine()))) {
+            GrapevineNode node = network.grapevine();
             chaincode.define(CHAINCODE, SampleChaincode.BOTH);
             long height = network.peer0().height();
             new ChannelAdministration(network).change(ConfigEdits.batchCount(BLOCK));
@@ -45,16 +47,21 @@ class GatewaySpeedTest {
             Map<LabPeer, Pace> paces = new LinkedHashMap<>();
             paces.put(node, new Pace(CHAINCODE));
             paces.put(network.peer1(), new Pace(CHAINCODE));
+            // A turn that does not count, in which the virtual machines compile: that of the clients, and that of our
+            // node.
+            paces.keySet().forEach(peer -> measure(peer, new Pace(CHAINCODE), WARM_UP));
             for (int turn = 0; turn < TURNS; turn++) {
-                paces.forEach((peer, pace) -> {
-                    try (GatewayConnection connection = GatewayConnection.open(peer, "User1")) {
-                        pace.measure(connection.network(), TURN, TOGETHER);
-                    }
-                });
+                paces.forEach((peer, pace) -> measure(peer, pace, TURN));
             }
             paces.forEach((peer, pace) -> pace.lines()
                     .forEach(line -> Figures.note((peer == node ? "our" : "a Go peer's") + " gateway", line)));
             assertThat(paces.values()).allMatch(pace -> pace.failures() == 0);
+        }
+    }
+
+    private static void measure(LabPeer peer, Pace pace, Duration time) {
+        try (GatewayConnection connection = GatewayConnection.open(peer, "User1")) {
+            pace.measure(connection.network(), time, TOGETHER);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.interop.chaincode;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.GoPeer;
+import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.interop.lab.Organisation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ public final class SampleChaincode implements AutoCloseable {
     }
 
     /** Installs it on some peers of a running network. */
-    public static SampleChaincode install(FabricNetwork network, List<GoPeer> peers) {
+    public static SampleChaincode install(FabricNetwork network, List<? extends LabPeer> peers) {
         Path folder = network.folder().resolve("chaincode");
         write(folder.resolve("metadata.json"), """
             {"type": "ccaas", "label": "%s"}
@@ -49,7 +50,7 @@ public final class SampleChaincode implements AutoCloseable {
         tar(folder, "code.tar.gz", "connection.json");
         tar(folder, LABEL + ".tar.gz", "metadata.json", "code.tar.gz");
         String archive = folder.resolve(LABEL + ".tar.gz").toString();
-        for (GoPeer peer : peers) {
+        for (LabPeer peer : peers) {
             succeed(network, peer, "lifecycle chaincode install", List.of(archive));
         }
         return new SampleChaincode(
@@ -167,7 +168,7 @@ public final class SampleChaincode implements AutoCloseable {
         return recall(name, key, peer).output().contains("of " + key);
     }
 
-    private static String succeed(FabricNetwork network, GoPeer peer, String command, List<String> arguments) {
+    private static String succeed(FabricNetwork network, LabPeer peer, String command, List<String> arguments) {
         Command.Result result = command(network, peer, command, arguments);
         if (result.exit() != 0) {
             throw new AssertionError(command + arguments + " failed: " + result.output() + result.errors());
@@ -175,7 +176,7 @@ public final class SampleChaincode implements AutoCloseable {
         return result.output();
     }
 
-    private static Command.Result command(FabricNetwork network, GoPeer peer, String command, List<String> arguments) {
+    private static Command.Result command(FabricNetwork network, LabPeer peer, String command, List<String> arguments) {
         return network.peerCommand(
                 peer, join(List.of(command.split(" ", -1)), arguments).toArray(String[]::new));
     }

@@ -1,6 +1,9 @@
 package dev.grapevine.interop.lab;
 
+import dev.grapevine.cli.Grapevine;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,6 +74,20 @@ public final class FabricNetwork implements AutoCloseable {
         return new FabricNetwork(new LabScript(programs, folder, environment));
     }
 
+    /** Makes the keys before {@link #up}, by a changed form of the lab's configuration for {@code cryptogen}. */
+    public void generateKeys(UnaryOperator<String> change) throws IOException {
+        String original = Files.readString(programs().script().resolveSibling("crypto-config.yaml"));
+        Path changed = Files.writeString(folder().resolve("crypto-config.yaml"), change.apply(original));
+        Command.succeed(
+                folder(),
+                Map.of(),
+                List.of(
+                        programs().binary("cryptogen").toString(),
+                        "generate",
+                        "--config=" + changed,
+                        "--output=crypto"));
+    }
+
     /** Starts everything of Fabric's. */
     public void up() {
         Runtime.getRuntime().addShutdownHook(ending);
@@ -97,7 +115,7 @@ public final class FabricNetwork implements AutoCloseable {
         return folder().resolve("lab.block");
     }
 
-    /** Makes another channel like {@value #CHANNEL}, which the orderer serves; its genesis block, for peers to join by. */
+    /** Makes another channel like {@value #CHANNEL}, which the orderers serve; its genesis block, for peers to join by. */
     public Path addChannel(String name) {
         Path genesis = folder().resolve(name + ".block");
         FabricPrograms programs = script.programs();
@@ -110,19 +128,21 @@ public final class FabricNetwork implements AutoCloseable {
                         "-channelID=" + name,
                         "-outputBlock=" + genesis));
         Path admin = orderers().user("Admin");
-        Command.succeed(
-                folder(),
-                Map.of(),
-                List.of(
-                        programs.binary("osnadmin").toString(),
-                        "channel",
-                        "join",
-                        "--channelID=" + name,
-                        "--config-block=" + genesis,
-                        "--orderer-address=localhost:17053",
-                        "--ca-file=" + orderers().tlsAuthority(),
-                        "--client-cert=" + admin.resolve("tls/client.crt"),
-                        "--client-key=" + admin.resolve("tls/client.key")));
+        for (String orderer : ordering.names()) {
+            Command.succeed(
+                    folder(),
+                    Map.of(),
+                    List.of(
+                            programs.binary("osnadmin").toString(),
+                            "channel",
+                            "join",
+                            "--channelID=" + name,
+                            "--config-block=" + genesis,
+                            "--orderer-address=localhost:" + OrderingService.adminPort(orderer),
+                            "--ca-file=" + orderers().tlsAuthority(),
+                            "--client-cert=" + admin.resolve("tls/client.crt"),
+                            "--client-key=" + admin.resolve("tls/client.key")));
+        }
         return genesis;
     }
 
@@ -226,11 +246,34 @@ public final class FabricNetwork implements AutoCloseable {
     /** Stops a Go peer, and starts a node of ours with its name, keys, address and folder. */
     public GrapevineNode takeOver(GoPeer peer) {
         peer.stop();
-        GrapevineNode node =
-                new GrapevineNode(folder(), peer.name(), peer.organisation(), peer.port(), script.environment());
-        others.add(node);
+        GrapevineNode node = nodeInPlaceOf(peer, peer.port());
         node.start();
         return node;
+    }
+
+    /** A node of ours with the name and keys of a Go peer, at another port; it is neither started nor joined. */
+    public GrapevineNode nodeInPlaceOf(GoPeer peer, int port) {
+        GrapevineNode node = new GrapevineNode(folder(), peer.name(), peer.organisation(), port, script.environment());
+        others.add(node);
+        return node;
+    }
+
+    /** The command {@code grapevine chaincode}, in this JVM, as the administrator of the peer's organisation; gives what it prints. */
+    public String chaincodeCommand(LabPeer peer, String command, String channel, List<String> arguments) {
+        List<String> words = new ArrayList<>(List.of(
+                "chaincode",
+                command,
+                "-c",
+                channel,
+                "--peer=" + peer.address(),
+                "--identity=" + peer.organisation().user("Admin"),
+                "--msp-id=" + peer.organisation().mspId().name()));
+        words.addAll(arguments);
+        StringWriter said = new StringWriter();
+        if (Grapevine.run(new PrintWriter(said), words) != 0) {
+            throw new AssertionError(words + " failed: " + said);
+        }
+        return said.toString().strip();
     }
 
     private void join(GrapevineNode node) {

@@ -86,7 +86,7 @@ public final class GrapevineNode extends LabPeer {
     }
 
     /** The class path of the tests, which has all of the command, but not the tests' silent logger. */
-    private static String classPath() {
+    public static String classPath() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.contains("slf4j-nop"))
                 .collect(Collectors.joining(File.pathSeparator));
@@ -183,6 +183,11 @@ public final class GrapevineNode extends LabPeer {
     /** The last findings of {@code grapevine doctor}, as JSON. */
     public String doctor() {
         return Operations.body(port() + 2, "/doctor");
+    }
+
+    /** The network as its page shows it, as JSON. */
+    public String page() {
+        return Operations.body(port() + 2, "/network");
     }
 
     /** Stops it and removes its chain and all else it has stored. */

@@ -40,6 +40,10 @@ public final class OrderingService {
         return "localhost:" + port(name);
     }
 
+    static int adminPort(String name) {
+        return port(name) + 3;
+    }
+
     private static int port(String name) {
         return FIRST_PORT + 10 * NAMES.indexOf(name);
     }
