@@ -71,6 +71,7 @@ class PrivateDataTest {
 
     @Test
     void isEndorsedThoughOurNodeMustKeepItAndReachesEveryGoPeer() {
+        FabricNetwork.awaitMembers(SOON, 3, all);
         network.goPeers().forEach(peer -> peer.log().mark());
         for (int i = 0; i < 5; i++) {
             Command.Result made = chaincode.keep(STRICT, "secret" + i, network.peer0(), List.of());
