@@ -72,7 +72,7 @@ public final class LedgerCommand {
                             paramLabel = "START",
                             defaultValue = "",
                             converter = KeyText.class,
-                            description = "The first key; without it, that of the chaincode.")
+                            description = "The first key; without it, the list begins with the chaincode's first key.")
                     String start,
             @Parameters(
                             index = "1",
