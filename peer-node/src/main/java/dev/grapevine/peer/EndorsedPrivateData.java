@@ -34,8 +34,6 @@ import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigI
  * @param self who endorses
  */
 record EndorsedPrivateData(NodeChannels channels, PeerNode node, Scheduler loop, PkiId self) {
-    /** The refusal of a set by the ledger of a peer that is no member; the members keep the set. */
-    private static final String NO_MEMBER = "not-a-member";
 
     /** Completes when all copies exist; fails with an {@link EndorsementException} if they cannot be made. */
     CompletableFuture<Void> secure(UnpackedProposal call, TxPvtReadWriteSetWithConfigInfo data) {
@@ -44,9 +42,10 @@ record EndorsedPrivateData(NodeChannels channels, PeerNode node, Scheduler loop,
                 .flatMap(channel -> channel.ledger().privateData())
                 .orElseThrow(() -> new EndorsementException("this peer keeps no private data"));
         List<PrivateWrites> sets = sets(call, data);
-        CompletableFuture<Void> kept = CompletableFuture.allOf(
-                sets.stream().map(writes -> keep(own, writes.set())).toArray(CompletableFuture[]::new));
-        return kept.thenCompose(done -> distribute(new ChannelId(call.channel()), sets));
+        // Distributed first, so that an endorsement that fails for want of copies leaves nothing here.
+        return distribute(new ChannelId(call.channel()), sets)
+                .thenCompose(done -> CompletableFuture.allOf(
+                        sets.stream().map(writes -> keep(own, writes.set())).toArray(CompletableFuture[]::new)));
     }
 
     private static List<PrivateWrites> sets(UnpackedProposal call, TxPvtReadWriteSetWithConfigInfo data) {
@@ -93,10 +92,10 @@ record EndorsedPrivateData(NodeChannels channels, PeerNode node, Scheduler loop,
                 set.getPrivateSimHeight(),
                 self.bytes(),
                 loop.wallTime());
-        own.keep(pushed, (verdict, failure) -> {
+        own.keepEndorsed(pushed, (verdict, failure) -> {
             if (verdict == null) {
                 kept.completeExceptionally(new EndorsementException("it could not be stored: " + failure));
-            } else if (verdict.isAccepted() || verdict.rejection().reason().equals(NO_MEMBER)) {
+            } else if (verdict.isAccepted()) {
                 kept.complete(null);
             } else {
                 kept.completeExceptionally(

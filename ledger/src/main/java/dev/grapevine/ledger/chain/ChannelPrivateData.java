@@ -74,7 +74,12 @@ public final class ChannelPrivateData implements AutoCloseable {
      * @param done told when the set is durable or refused, or with the failure
      */
     public void keep(PushedSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
-        writer.add(() -> intake.push(set), true, done);
+        writer.add(() -> intake.push(set, false), true, done);
+    }
+
+    /** As {@link #keep}, for a set that this peer has endorsed. Members may ask for it until its commit, so it is kept whoever they are. */
+    public void keepEndorsed(PushedSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
+        writer.add(() -> intake.push(set, true), true, done);
     }
 
     /**
@@ -167,6 +172,12 @@ public final class ChannelPrivateData implements AutoCloseable {
                 .flatMap(set -> tables.note(set).stream())
                 .map(note -> Instant.ofEpochSecond(note.since()))
                 .findFirst();
+    }
+
+    /** Whether the state has yet to reach a block, as during a rebuild; until then nobody gets the block's sets. Does not block. */
+    public boolean isPending(long block) {
+        CurrentState now = state.get();
+        return now.obstacle() == null && !now.isCommitted(block);
     }
 
     /** Whether a collection is defined. */

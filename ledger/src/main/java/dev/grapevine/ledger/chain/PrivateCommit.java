@@ -76,7 +76,8 @@ final class PrivateCommit {
             changes.batch.delete(changes.open.of(Table.PRIVATE_EXPIRIES), expiry);
             changes.remove(PrivateRows.expiring(expiry));
         }
-        if (!due.isEmpty()) {
+        // An endorser from outside the collection has no set, and has had the bytes in its transient store.
+        if (!due.isEmpty() || !block.expired().isEmpty()) {
             Erasure.order(changes, tables.now().plus(Erasure.AFTER_EXPIRY));
         }
     }

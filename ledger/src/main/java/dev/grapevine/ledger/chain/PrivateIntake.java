@@ -9,8 +9,11 @@ import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +32,17 @@ import org.jspecify.annotations.Nullable;
 final class PrivateIntake {
     /** Sets of verified blocks that are remembered until their commit. */
     private static final int MAX_UPCOMING = 4096;
+    /** A transaction that has not been ordered after this time probably never will be. */
+    private static final Duration STALE = Duration.ofMinutes(10);
+    /** An eviction reads the notes of all pushed sets. */
+    private static final Duration BETWEEN_EVICTIONS = Duration.ofSeconds(10);
 
     private final PrivateTables tables;
     private final Supplier<CurrentState> state;
     private final LongSupplier height;
     private final MissingScan scan;
     private final ConcurrentNavigableMap<SetId, Upcoming> upcoming = new ConcurrentSkipListMap<>();
+    private final Map<ByteString, Instant> nextEviction = BoundedMap.ofLastUsed(1024);
     private int upcomingCount;
 
     private record Upcoming(ByteString transaction, ByteString hash) {}
@@ -47,7 +55,8 @@ final class PrivateIntake {
         this.scan = scan;
     }
 
-    Verdict<ChannelPrivateData.Kept> push(PushedSet set) {
+    /** @param endorsed whether this peer has made the set itself */
+    Verdict<ChannelPrivateData.Kept> push(PushedSet set, boolean endorsed) {
         CurrentState now = state.get();
         if (now.obstacle() != null) {
             return Verdict.rejected("no-state", "private data is not kept where transactions are not validated");
@@ -57,12 +66,14 @@ final class PrivateIntake {
         }
         Optional<Definition.Collection> collection = now.definition(set.collection());
         boolean isBehind = Long.compareUnsigned(now.height(), set.height()) < 0;
-        if (!isBehind && collection.filter(defined -> !tables.keeps(defined)).isPresent()) {
+        if (!endorsed
+                && !isBehind
+                && collection.filter(defined -> !tables.keeps(defined)).isPresent()) {
             return Verdict.rejected(
                     "not-a-member", tables.settings.organisation() + " is not in collection " + set.collection());
         }
         // Stored first and looked up afterwards: either the commit finds the push, or the push finds the commit.
-        Verdict<Boolean> fresh = tables.pushed.add(set, height.getAsLong(), isBehind);
+        Verdict<Boolean> fresh = store(now, set);
         Optional<TransactionPosition> committed = now.store()
                 .betweenCommits(() ->
                         tables.chain.positionOf(set.transaction()).filter(place -> now.isCommitted(place.block())));
@@ -74,6 +85,18 @@ final class PrivateIntake {
         return applyLate(now, id, List.of(set.set())) == Receipt.MISMATCH
                 ? Verdict.rejected("mismatch", "the committed transaction has other private data")
                 : Verdict.accepted(new ChannelPrivateData.Kept(false, collection));
+    }
+
+    /** Sets of transactions that were never submitted must not keep a sender out for days, so at its limit its stale sets make room. */
+    private Verdict<Boolean> store(CurrentState now, PushedSet set) {
+        Verdict<Boolean> fresh = tables.pushed.add(set, height.getAsLong());
+        if (fresh.isAccepted()
+                || nextEviction.getOrDefault(set.sender(), Instant.MIN).isAfter(tables.now())) {
+            return fresh;
+        }
+        nextEviction.put(set.sender(), tables.now().plus(BETWEEN_EVICTIONS));
+        now.betweenCommits(() -> tables.pushed.removeBefore(tables.now().minus(STALE), set.sender()::equals));
+        return tables.pushed.add(set, height.getAsLong());
     }
 
     /**
@@ -162,8 +185,7 @@ final class PrivateIntake {
                                         block,
                                         sender,
                                         tables.now()),
-                                height.getAsLong(),
-                                true)
+                                height.getAsLong())
                         .isAccepted();
         if (now.store().betweenCommits(() -> now.isCommitted(block))) {
             removePushes(now, expected.transaction());

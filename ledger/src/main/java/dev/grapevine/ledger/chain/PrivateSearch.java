@@ -147,7 +147,8 @@ final class PrivateSearch {
     /** Some stored sets of a block, as far as they fit so many bytes. */
     SortedMap<SetId, ByteString> ofBlock(long block, long maxBytes, Predicate<SetId> which) {
         SortedMap<SetId, ByteString> sets = new TreeMap<>();
-        long room = maxBytes;
+        // During a rebuild the sets of later blocks are here, and the definitions that judge them are not.
+        long room = isCommitted(block) ? maxBytes : 0;
         for (SetId id : ids(Table.PRIVATE_SETS, block)) {
             ByteString set = room > 0 && which.test(id) ? tables.set(id).orElse(null) : null;
             if (set != null && set.size() <= room) {

@@ -47,7 +47,7 @@ final class PrivateUpkeep implements AutoCloseable {
 
     private void round() {
         execute(() -> state.get()
-                .betweenCommits(() -> tables.pushed.removeBefore(tables.now().minus(MAX_AGE))));
+                .betweenCommits(() -> tables.pushed.removeBefore(tables.now().minus(MAX_AGE), sender -> true)));
         execute(erasure::look);
         scanSoon();
     }

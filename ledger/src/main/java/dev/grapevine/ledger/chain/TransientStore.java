@@ -80,10 +80,9 @@ final class TransientStore {
      * Adds a set, if it is not there already. Not durable before the log is synced.
      *
      * @param height of our own chain: the height that the sender claims must not make a set immortal
-     * @param isAhead whether the set was endorsed on a later state than ours
      * @return whether the set is new; refused if there is no room for it
      */
-    Verdict<Boolean> add(PushedSet pushed, long height, boolean isAhead) {
+    Verdict<Boolean> add(PushedSet pushed, long height) {
         byte[] key = PrivateRows.note(pushed.transaction(), pushed.collection(), Sha256.of(pushed.set()));
         Note note = new Note(
                 height, pushed.arrival().getEpochSecond(), Math.max(pushed.set().size(), MIN_CHARGE), pushed.sender());
@@ -98,9 +97,8 @@ final class TransientStore {
         }
         chain.write((open, batch) -> {
             batch.put(open.of(Table.TRANSIENT), key, note.toBytes());
-            if (isAhead) {
-                batch.put(open.of(Table.TRANSIENT), PrivateRows.embargo(key), Keys.number(pushed.height()));
-            }
+            long embargo = Long.compareUnsigned(pushed.height(), height) > 0 ? pushed.height() : height;
+            batch.put(open.of(Table.TRANSIENT), PrivateRows.embargo(key), Keys.number(embargo));
             batch.put(
                     open.of(Table.TRANSIENT),
                     PrivateRows.pushed(key),
@@ -156,10 +154,13 @@ final class TransientStore {
         remove(open, batch, PrivateRows.notes(), note -> Long.compareUnsigned(note.height(), height) < 0);
     }
 
-    /** Removes the sets that arrived before a moment. Call this between two commits. */
-    void removeBefore(Instant moment) {
-        chain.write((open, batch) ->
-                remove(open, batch, PrivateRows.notes(), note -> note.second() < moment.getEpochSecond()));
+    /** Removes the sets of some senders that arrived before a moment. Call this between two commits. */
+    void removeBefore(Instant moment, Predicate<ByteString> senders) {
+        chain.write((open, batch) -> remove(
+                open,
+                batch,
+                PrivateRows.notes(),
+                note -> note.second() < moment.getEpochSecond() && senders.test(note.sender())));
     }
 
     /** A pushed set, without its bytes. */

@@ -7,15 +7,19 @@ import static dev.grapevine.ledger.chain.PrivateDataChannel.SECRET;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.basic;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.collection;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.digest;
+import static dev.grapevine.ledger.chain.PrivateDataChannel.satisfies;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.set;
 import static dev.grapevine.ledger.chain.PrivateDataChannel.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Verdict;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -113,6 +117,47 @@ class OldSetsTest {
     }
 
     @Test
+    void duringARebuildNoSetIsGivenByADefinitionOlderThanItsBlock() {
+        channel.define(collection("ours", ORG1, ORG3).setMemberOnlyRead(true));
+        long block = channel.write("ours", SECRET).block();
+        channel.push("waiting", "ours", SECRET.toByteString());
+
+        channel.rebuild(1);
+
+        assertThat(channel.data.isPending(block)).isTrue();
+        assertThat(channel.data.forClient(block, policy -> satisfies(ORG2, policy), false))
+                .isEmpty();
+        assertThat(channel.data
+                        .attachments(block, 1, policy -> satisfies(ORG2, policy), 1000)
+                        .get(0))
+                .isEmpty();
+        assertThat(channel.ask(ORG2, digest("ours", new Height(block + 1, 0)).setTxId("waiting"))
+                        .get(0)
+                        .getPayloadList())
+                .isEmpty();
+    }
+
+    @Test
+    void anEndorserFromOutsideKeepsItsSetForTheMembersUntilTheCommit() {
+        Proposed transaction = channel.propose(basic().writePrivate("theirs", SECRET));
+        PushedSet own = new PushedSet(
+                ByteString.copyFromUtf8(transaction.id()),
+                space("theirs"),
+                SECRET.toByteString(),
+                channel.height(),
+                ByteString.copyFromUtf8("self"),
+                Instant.EPOCH);
+        PvtDataDigest.Builder asked =
+                digest("theirs", new Height(channel.height(), 0)).setTxId(transaction.id());
+
+        PrivateDataChannel.<Verdict<ChannelPrivateData.Kept>>await(done -> channel.data.keepEndorsed(own, done));
+        assertThat(channel.ask(ORG3, asked).get(0).getPayloadList()).containsExactly(SECRET.toByteString());
+
+        channel.commit(transaction);
+        assertThat(channel.ask(ORG3, asked).get(0).getPayloadList()).isEmpty();
+    }
+
+    @Test
     @Tag("case-57")
     void afterASnapshotTheSetsAreMissingWhoseHashesAreInIt(@TempDir Path other) throws Exception {
         channel.write("ours", set("k0", "overwritten"));
@@ -169,7 +214,7 @@ class OldSetsTest {
         channel.offer("theirs", foreign, SECRET);
         List<Height> missing = channel.missing();
 
-        channel.rebuild();
+        channel.rebuild(channel.blocks.size());
 
         assertThat(channel.given("ours", both)).contains(set("k2", "two"));
         assertThat(channel.read("ours", "k1")).isEmpty();

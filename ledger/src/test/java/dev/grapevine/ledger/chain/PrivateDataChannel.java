@@ -309,11 +309,11 @@ final class PrivateDataChannel implements AutoCloseable {
         return this;
     }
 
-    /** Computes the state anew. */
-    void rebuild() {
+    /** Computes the state anew, from so many of the blocks after the genesis block. */
+    void rebuild(int count) {
         store.clear(0);
         channel = new HandmadeChannel(store, StateDatabase.LEVELDB);
-        blocks.forEach(channel::commit);
+        blocks.subList(0, count).forEach(channel::commit);
         data.upkeep.await();
     }
 

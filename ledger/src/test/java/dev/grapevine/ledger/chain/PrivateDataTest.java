@@ -130,6 +130,12 @@ class PrivateDataTest {
                 .isEqualTo("transient-store-full");
         assertThat(channel.push("modest", "another", "ours", large, 1).isAccepted())
                 .isTrue();
+
+        channel.pass(Duration.ofMinutes(11));
+        assertThat(channel.push("greedy", "later", "ours", large, 1).isAccepted())
+                .as("its stale sets make room")
+                .isTrue();
+        assertThat(channel.meters.value("privdata_transient_bytes")).isEqualTo(2.0 * large.size());
     }
 
     @Test

@@ -70,6 +70,9 @@ public record PrivateDataResponses(Clock clock, Duration patience, boolean impli
     @Override
     public Optional<DeliverService.Hold> hold(long number, DeliverChain chain, SignedData client, Runnable wake) {
         return chain.privateData().flatMap(data -> {
+            if (data.isPending(number)) {
+                return Optional.of(new UntilValidated(data, number));
+            }
             Supplier<Optional<Instant>> missingSince =
                     () -> data.missingSince(number, members -> chain.satisfies(client, members), implicitForAll);
             return missingSince
@@ -82,6 +85,19 @@ public record PrivateDataResponses(Clock clock, Duration patience, boolean impli
                     .map(millis ->
                             new Wait(data, number, () -> missingSince.get().isEmpty(), millis, wake));
         });
+    }
+
+    /** During a rebuild the stream waits for the state; the chain wakes it as blocks are validated. */
+    private record UntilValidated(ChannelPrivateData data, long number) implements DeliverService.Hold {
+        @Override
+        public boolean isOver() {
+            return !data.isPending(number);
+        }
+
+        @Override
+        public void close() {
+            // Nothing is subscribed to.
+        }
     }
 
     private static final class Wait implements DeliverService.Hold {
