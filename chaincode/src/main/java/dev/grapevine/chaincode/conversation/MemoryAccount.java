@@ -12,7 +12,7 @@ public final class MemoryAccount implements AutoCloseable {
     private long held;
     private boolean exhausted;
 
-    /** Ends the transaction, unlike an {@link EndorsementException}, which the chaincode is told and may ignore. */
+    /** Ends the transaction, unlike an {@code EndorsementException}, which the chaincode is told and may ignore. */
     static final class ExceededException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
