@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * write, and one that has written may not make one.
  */
 public final class Simulator implements AutoCloseable {
+    /** Fabric's words for a private value that a peer lacks, which applications and libraries look for. */
+    public static final String NOT_AVAILABLE = "private data matching public hash version is not available";
+
     private final LedgerMoment moment;
     private final String transactionId;
     private final NavigableMap<ByteString, NamespaceRecord> namespaces =
@@ -87,10 +90,10 @@ public final class Simulator implements AutoCloseable {
         return value == null ? ByteString.EMPTY : value.value();
     }
 
-    /** Fabric's words for a private value that this peer lacks, which applications and libraries look for. */
+    /** The whole error for a private value that this peer lacks. */
     public static String notAvailable(Height ofHash, @Nullable Height ofValue) {
-        return "private data matching public hash version is not available. Public hash version = " + text(ofHash)
-                + ", Private data version = " + (ofValue == null ? "<nil>" : text(ofValue));
+        return NOT_AVAILABLE + ". Public hash version = " + text(ofHash) + ", Private data version = "
+                + (ofValue == null ? "<nil>" : text(ofValue));
     }
 
     private static String text(Height version) {

@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.ledger.simulator.Simulator;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.util.Objects;
@@ -58,6 +59,11 @@ record EndorserAnswer(RemoteNode endorser, ProposalResponse response, Code code,
 
     ErrorDetail detail() {
         return endorser.detail(message);
+    }
+
+    /** Whether the chaincode failed for want of a private value, which another peer may have. */
+    boolean lacksPrivateData() {
+        return message.contains(Simulator.NOT_AVAILABLE);
     }
 
     boolean isSuccess() {

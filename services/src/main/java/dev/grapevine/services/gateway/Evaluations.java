@@ -32,7 +32,8 @@ record Evaluations(
         if (own.runs(proposed.channel().id(), proposed.chaincode())
                 && (targets.isEmpty() || targets.contains(own.organisation().name()))) {
             return own.ask(proposed.proposal(), Purpose.EVALUATION)
-                    .thenCompose(answer -> answer.isFinal() || own.service().isBuiltIn(proposed.chaincode())
+                    .thenCompose(answer -> (answer.isFinal() && !answer.lacksPrivateData())
+                                    || own.service().isBuiltIn(proposed.chaincode())
                             ? CompletableFuture.completedFuture(result(answer, new ArrayList<>()))
                             : askOthers(proposed, targets, answer, inCall));
         }
@@ -51,15 +52,18 @@ record Evaluations(
         });
     }
 
-    /** Turns to other peers when the chaincode of this peer is down, busy or hangs. */
+    /** Turns to other peers when the chaincode of this peer is down, busy or hangs, or lacks private data. */
     private CompletableFuture<EvaluateResponse> askOthers(
             Proposed proposed, Set<String> targets, EndorserAnswer here, Executor inCall) {
         return directory.of(proposed.channel(), inCall).thenCompose(all -> {
             List<VisiblePeer> others = choose(all, proposed, targets).stream()
                     .filter(peer -> !own.is(peer))
                     .toList();
-            return others.isEmpty() || ProposalGate.refusal(proposed).isPresent()
-                    ? CompletableFuture.completedFuture(result(here, new ArrayList<>()))
+            if (others.isEmpty() || ProposalGate.refusal(proposed).isPresent()) {
+                return CompletableFuture.completedFuture(result(here, new ArrayList<>()));
+            }
+            return here.isFinal()
+                    ? askForPrivateData(others, own.organisation(), proposed, here, new ArrayList<>())
                     : ask(others, 0, proposed, new ArrayList<>(List.of(here.detail())));
         });
     }
@@ -99,12 +103,38 @@ record Evaluations(
     private CompletableFuture<EvaluateResponse> ask(
             List<VisiblePeer> endorsers, int next, Proposed proposed, List<ErrorDetail> details) {
         return calls.ask(endorsers.get(next), proposed).thenCompose(answer -> {
+            if (answer.isFinal() && answer.lacksPrivateData()) {
+                List<VisiblePeer> rest = endorsers.subList(next + 1, endorsers.size());
+                return askForPrivateData(rest, endorsers.get(next).organisation(), proposed, answer, details);
+            }
             if (answer.isFinal() || next + 1 == endorsers.size()) {
                 return CompletableFuture.completedFuture(result(answer, details));
             }
             details.add(answer.detail());
             return ask(endorsers, next + 1, proposed, details);
         });
+    }
+
+    /**
+     * Asks the other peers of an organisation whose peer lacks a private value. Other organisations are not asked, since the arguments may name
+     * the private key. If no peer has the value, the client gets the first error, as from Fabric's gateway.
+     */
+    private CompletableFuture<EvaluateResponse> askForPrivateData(
+            List<VisiblePeer> peers,
+            MspId organisation,
+            Proposed proposed,
+            EndorserAnswer first,
+            List<ErrorDetail> details) {
+        List<VisiblePeer> left = peers.stream()
+                .filter(peer -> peer.organisation().equals(organisation))
+                .toList();
+        if (left.isEmpty()) {
+            return CompletableFuture.completedFuture(result(first, details));
+        }
+        return calls.ask(left.get(0), proposed)
+                .thenCompose(answer -> answer.isFinal() && !answer.lacksPrivateData()
+                        ? CompletableFuture.completedFuture(result(answer, details))
+                        : askForPrivateData(left.subList(1, left.size()), organisation, proposed, first, details));
     }
 
     private static EvaluateResponse result(EndorserAnswer answer, List<ErrorDetail> before) {

@@ -134,6 +134,25 @@ class EvaluateTest {
     }
 
     @Test
+    void asksTheOtherPeersOfTheOrganisationForAPrivateValueThatOneLacks() throws Exception {
+        String lack =
+                "GET_STATE failed: private data matching public hash version is not available. Public hash version = ";
+        gateway.endorser(ORG1, 30, () -> failure(500, lack + "first", "a result"));
+        gateway.endorser(ORG1, 20, () -> failure(500, lack + "second", "a result"));
+        gateway.lostEndorser(ORG1, 15);
+        gateway.endorser(ORG2, 40, () -> success("of another organisation", ""));
+
+        Refused refused = refused(() -> evaluate(proposal("kvstore")));
+
+        assertThat(refused.code()).isEqualTo(Code.UNKNOWN);
+        assertThat(refused.message()).endsWith(lack + "first");
+        assertThat(gateway.asked).hasSize(2);
+
+        gateway.endorser(ORG1, 10, () -> success("the value", ""));
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("the value");
+    }
+
+    @Test
     void namesAllWhoFailedIfNobodyAnswers() throws Exception {
         String gone = gateway.lostEndorser(ORG1, 30);
         String broken = gateway.endorser(ORG2, 10, () -> failure(500, "chaincode did not start", ""));
