@@ -5,11 +5,6 @@ import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.AppenderBase;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.Connection;
@@ -19,33 +14,18 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.access.LatePrivateData;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
-import dev.grapevine.node.NodeOperations;
-import dev.grapevine.node.config.OperationsSettings;
-import dev.grapevine.node.operations.LogSpec;
-import dev.grapevine.node.operations.OperationsEndpoint;
 import dev.grapevine.peer.SendCriteria;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.simulation.bench.Ports;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -71,7 +51,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /**
  * Private data on running peers. The collection {@code ours} is of Org1 and is pushed to nobody. Every private key and value begins with a
@@ -81,17 +60,9 @@ import org.slf4j.LoggerFactory;
 class PrivateDataOnPeersTest {
     private static final String MARK = "c0nf1dent1al";
     private static final String NOT_AVAILABLE = "private data matching public hash version is not available";
-    private static final Logger PROJECT = (Logger) LoggerFactory.getLogger("dev.grapevine");
-    private static final Queue<String> SAID = new ConcurrentLinkedQueue<>();
-    private static final AppenderBase<ILoggingEvent> LOG = new AppenderBase<>() {
-        @Override
-        protected void append(ILoggingEvent event) {
-            SAID.add(event.getFormattedMessage()
-                    + (event.getThrowableProxy() == null
-                            ? ""
-                            : ThrowableProxyUtil.asString(event.getThrowableProxy())));
-        }
-    };
+
+    @AutoClose
+    private static Disclosures disclosures;
 
     @TempDir
     static Path folder;
@@ -107,10 +78,7 @@ class PrivateDataOnPeersTest {
 
     @BeforeAll
     static void start(@TempDir Path files) throws IOException {
-        LOG.start();
-        PROJECT.addAppender(LOG);
-        PROJECT.setAdditive(false);
-        PROJECT.setLevel(Level.TRACE);
+        disclosures = new Disclosures();
         network = new ChaincodeNetwork(folder);
         endorser = network.org1;
         member = network.strict;
@@ -126,9 +94,6 @@ class PrivateDataOnPeersTest {
     @AfterAll
     static void stop() throws InterruptedException {
         vault.close();
-        PROJECT.detachAppender(LOG);
-        PROJECT.setAdditive(true);
-        PROJECT.setLevel(null);
     }
 
     private static void invoke(String function, String key) {
@@ -229,7 +194,7 @@ class PrivateDataOnPeersTest {
         assertThat(run(1, member, "ledger", "list", "-n", "vault", "--collection", "other")
                         .err())
                 .contains("has no collection 'other'");
-        SAID.add(member.running
+        disclosures.said.add(member.running
                 .ledger(CHANNEL)
                 .rangePrivate("vault", "ours", "", "", 10)
                 .join()
@@ -275,13 +240,13 @@ class PrivateDataOnPeersTest {
                 .contains("collection ours of vault: 1 missing", block + ":0\tvault/ours", endorser.address + ": ");
         eventually(() -> assertThat(member.meters.scrape())
                 .contains("privdata_missing{channel=\"lab\",chaincode=\"vault\",collection=\"ours\"} 1"));
-        assertThat(page(member, "/network")).contains("\"collection\":\"ours\",\"sets\":1");
+        assertThat(disclosures.page(member, "/network")).contains("\"collection\":\"ours\",\"sets\":1");
         assertThatThrownBy(() -> member.running
                         .ledger(CHANNEL)
                         .getPrivate("vault", "ours", MARK + "c")
                         .join())
                 .hasMessageContaining(NOT_AVAILABLE)
-                .satisfies(failure -> SAID.add(failure.toString()));
+                .satisfies(failure -> disclosures.said.add(failure.toString()));
 
         push(id, set);
         assertThat(run(1, member, "ledger", "reconcile").exitCode()).isZero();
@@ -291,7 +256,7 @@ class PrivateDataOnPeersTest {
         assertThat(deliver(member, member, block).join().getPrivateDataMapMap()).containsOnlyKeys(0L);
         assertThat(run(1, member, "ledger", "missing").exitCode()).isZero();
         stop.run();
-        SAID.addAll(List.of(missing.out(), late.join().toString()));
+        disclosures.said.addAll(List.of(missing.out(), late.join().toString()));
     }
 
     /** Has a transaction ordered whose set no peer has seen; returns its id. */
@@ -340,40 +305,7 @@ class PrivateDataOnPeersTest {
                 .join()
                 .values();
         assertThat(answers).anyMatch(answer -> answer.contains("not in collection"));
-        SAID.addAll(answers);
-    }
-
-    private static String page(ChaincodeNetwork.Peer peer, String path) throws IOException, InterruptedException {
-        String address = "127.0.0.1:" + Ports.free();
-        try (OperationsEndpoint endpoint = NodeOperations.start(
-                        new OperationsSettings(Optional.of(address), Optional.empty(), true),
-                        peer.running,
-                        "test",
-                        peer.meters,
-                        new UnchangedLevels())
-                .orElseThrow()) {
-            peer.running.addPagesTo(endpoint.pages());
-            String body = HttpClient.newHttpClient()
-                    .send(
-                            HttpRequest.newBuilder(URI.create("http://" + address + path))
-                                    .build(),
-                            HttpResponse.BodyHandlers.ofString())
-                    .body();
-            SAID.add(body);
-            return body;
-        }
-    }
-
-    private static final class UnchangedLevels implements LogSpec {
-        @Override
-        public String current() {
-            return "trace";
-        }
-
-        @Override
-        public void activate(String spec) {
-            throw new IllegalArgumentException("the levels stay as they are");
-        }
+        disclosures.said.addAll(answers);
     }
 
     @Test
@@ -384,34 +316,19 @@ class PrivateDataOnPeersTest {
         eventually(() -> assertThat(run(1, member, "snapshot", "list").out()).contains("no requests"));
         for (ChaincodeNetwork.Peer peer : List.of(endorser, member, outsider)) {
             for (String path : List.of("/network", "/metrics", "/healthz")) {
-                page(peer, path);
+                disclosures.page(peer, path);
             }
             restart(peer, PrivateDataConfig.defaults());
         }
 
-        eventually(() -> assertThat(filesWith(MARK + "a", MARK + " of a")).isEmpty());
-        assertThat(filesWith(MARK))
+        eventually(() -> assertThat(Disclosures.filesWith(folder, MARK + "a", MARK + " of a"))
+                .isEmpty());
+        assertThat(Disclosures.filesWith(folder, MARK))
                 .extracting(file -> folder.relativize(file.getParent()).toString())
                 .containsOnly("peer10/ledgers/lab/chain", "peer11/ledgers/lab/chain");
         assertThat(member.storage().resolve("snapshots/completed/lab")).isNotEmptyDirectory();
-        assertThat(SAID)
+        assertThat(disclosures.said)
                 .anyMatch(line -> line.contains("has purged the key with the hash"))
                 .noneMatch(line -> line.contains(MARK));
-    }
-
-    /** The files of all peers and of the orderer that hold one of some texts. */
-    private static List<Path> filesWith(String... texts) throws IOException {
-        List<Path> found = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (Stream.of(texts)
-                        .anyMatch(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1)::contains)) {
-                    found.add(file);
-                }
-            }
-        } catch (NoSuchFileException | UncheckedIOException e) {
-            return filesWith(texts);
-        }
-        return found;
     }
 }

@@ -346,4 +346,11 @@ final class PrivateDataChannel implements AutoCloseable {
         data.close();
         chain.close();
     }
+
+    /** The one payload of an answer with one element. */
+    static ByteString only(List<PvtDataElement> elements) {
+        assertThat(elements).hasSize(1);
+        assertThat(elements.get(0).getPayloadList()).hasSize(1);
+        return elements.get(0).getPayload(0);
+    }
 }
