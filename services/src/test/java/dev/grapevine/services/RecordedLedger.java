@@ -5,6 +5,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.chain.LedgerDirectory;
+import dev.grapevine.ledger.chain.PrivateDataSettings;
 import dev.grapevine.ledger.chain.RocksLedger;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.chain.ValidationSettings;
@@ -74,6 +75,15 @@ public final class RecordedLedger implements AutoCloseable {
             Files.write(files.resolve(file.getKey()), file.getValue().toByteArray());
         }
         return new RecordedLedger(folder.resolve("ledgers"), Snapshot.open(files), VALIDATION);
+    }
+
+    /** A peer that keeps private data. */
+    public static RecordedLedger withPrivateData(Path folder) throws IOException {
+        PrivateDataSettings kept = new PrivateDataSettings(new MspId("Org1MSP"), 1000);
+        return new RecordedLedger(
+                folder,
+                null,
+                new ValidationSettings(VALIDATION.database(), VALIDATION.provider(), VALIDATION.workers(), kept));
     }
 
     /** A peer that keeps blocks only. */

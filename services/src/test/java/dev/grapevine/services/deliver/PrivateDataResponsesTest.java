@@ -1,0 +1,36 @@
+package dev.grapevine.services.deliver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.services.RecordedLedger;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PrivateDataResponsesTest {
+    private static final SignedData CLIENT = new SignedData(ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY);
+
+    /** The state lags during a rebuild. Even without patience the block waits, since its members are not known yet. */
+    @Test
+    void aBlockIsHeldBackUntilTheStateHasReachedIt(@TempDir Path folder) throws IOException {
+        try (RecordedLedger ledger = RecordedLedger.withPrivateData(folder)) {
+            DeliverChain chain =
+                    ledger.channels.find(RecordedLedger.NAME).orElseThrow().forReadersOf("event/Block");
+            PrivateDataResponses responses = new PrivateDataResponses(Clock.systemUTC(), Duration.ZERO, false);
+            DeliverService.Hold hold =
+                    responses.hold(3, chain, CLIENT, () -> {}).orElseThrow();
+
+            ledger.commit(3);
+            assertThat(hold.isOver()).isFalse();
+
+            ledger.commit(4);
+            assertThat(hold.isOver()).isTrue();
+            assertThat(responses.hold(3, chain, CLIENT, () -> {})).isEmpty();
+        }
+    }
+}
