@@ -11,6 +11,7 @@ import dev.grapevine.proto.GoDuration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -77,7 +78,8 @@ public record ServiceAddress(Endpoint address, Duration dialTimeout, Optional<Tl
                 throw new IOException(FILE + " holds no object");
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                String name = parser.currentName();
+                // Go's JSON reader takes the names of fields in any case.
+                String name = parser.currentName().toLowerCase(Locale.ROOT);
                 if (parser.nextToken().isScalarValue()) {
                     fields.put(name, parser.getText());
                 }

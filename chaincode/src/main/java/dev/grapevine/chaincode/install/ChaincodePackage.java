@@ -71,7 +71,8 @@ public record ChaincodePackage(String label, String type, ByteString code, ByteS
                     throw new IOException(METADATA + " holds no object");
                 }
                 while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                    String name = parser.currentName();
+                    // Go's JSON reader takes the names of fields in any case.
+                    String name = parser.currentName().toLowerCase(Locale.ROOT);
                     parser.nextToken();
                     if (name.equals("label")) {
                         label = parser.getText();

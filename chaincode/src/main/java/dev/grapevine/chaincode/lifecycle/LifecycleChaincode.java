@@ -151,7 +151,8 @@ public final class LifecycleChaincode {
                     "cannot use new lifecycle for channel '" + channel.channel().name()
                             + "' as it does not have the required capabilities enabled");
         }
-        Optional<String> refusal = refusal(name, proposal);
+        Optional<String> refusal =
+                refusal(name, proposal, channel == null ? "" : channel.channel().name());
         if (refusal.isPresent()) {
             return no(ERROR, "Failed to authorize invocation due to failed ACL check: " + refusal.get());
         }
@@ -171,7 +172,8 @@ public final class LifecycleChaincode {
         }
     }
 
-    private Optional<String> refusal(String name, UnpackedProposal proposal) {
+    /** @param channel in which the function is called; for a call by a chaincode that may be another channel than the proposal's */
+    private Optional<String> refusal(String name, UnpackedProposal proposal, String channel) {
         Function<?> function = FUNCTIONS.get(name);
         if (function == null || (name.equals(APPROVED_DEFINITIONS) && peer.protocol() == Protocol.V2_5)) {
             return Optional.of("Unmapped policy for _lifecycle/" + name);
@@ -179,7 +181,7 @@ public final class LifecycleChaincode {
         return (function.forAdministrators()
                         ? access.checkLocalAdmin(proposal.creator())
                         : access.checkRight(
-                                proposal.channel(),
+                                channel,
                                 "_lifecycle/" + name,
                                 proposal.creator().identity()))
                 .map(Rejection::detail);

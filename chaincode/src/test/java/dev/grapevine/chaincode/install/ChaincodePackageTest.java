@@ -165,6 +165,18 @@ class ChaincodePackageTest {
     }
 
     @Test
+    void theNamesOfItsFieldsHaveAnyCase() throws IOException {
+        ByteString file = with("metadata.json", '0', "{\"Type\": \"ccaas\", \"Label\": \"basic\"}")
+                .with("code.tar.gz", '0', "code")
+                .packed();
+
+        assertThat(ChaincodePackage.read(file).label()).isEqualTo("basic");
+        assertThat(address("connection.json", "{\"Address\": \"a:1\", \"TLS_required\": true, \"Root_Cert\": \"PEM\"}")
+                        .tls())
+                .isPresent();
+    }
+
+    @Test
     void isNoArbitraryFile() {
         refused(ByteString.copyFromUtf8("hello"), "");
     }

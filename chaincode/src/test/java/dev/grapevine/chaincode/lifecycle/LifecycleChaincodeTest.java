@@ -1,0 +1,66 @@
+package dev.grapevine.chaincode.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.OfflineEndorser;
+import dev.grapevine.chaincode.conversation.Protocol;
+import dev.grapevine.chaincode.proposal.Access;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.simulator.Simulator;
+import dev.grapevine.proto.Rejection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hyperledger.fabric.protos.peer.Response;
+import org.junit.jupiter.api.Test;
+
+class LifecycleChaincodeTest implements Access {
+    private final OfflineEndorser peer = new OfflineEndorser(1 << 20);
+
+    @Test
+    void aChaincodeThatCallsFromAnotherChannelNeedsTheRightInTheCalledChannel() {
+        UnpackedProposal here = UnpackedProposal.unpack(OfflineEndorser.proposal("shop"));
+        UnpackedProposal elsewhere = new UnpackedProposal(
+                here.signed(),
+                "elsewhere",
+                here.transactionId(),
+                here.chaincode(),
+                here.input(),
+                here.header(),
+                here.signature(),
+                here.headers(),
+                here.payload(),
+                false);
+
+        try (Simulator simulator = new Simulator(peer.moment(), here.transactionId())) {
+            Response response = new LifecycleChaincode("Org1MSP", Protocol.V3, peer, Map.of(), Map::of, this)
+                    .call(
+                            elsewhere,
+                            List.of(ByteString.copyFromUtf8("QueryChaincodeDefinitions"), ByteString.EMPTY),
+                            peer.config(),
+                            simulator);
+
+            assertThat(response.getMessage()).endsWith("failed ACL check: no writer of " + OfflineEndorser.CHANNEL);
+        }
+    }
+
+    /** The caller belongs to the channel "elsewhere" alone. */
+    @Override
+    public Optional<Rejection> checkRight(String channel, String resource, ByteString identity) {
+        return channel.equals("elsewhere")
+                ? Optional.empty()
+                : Optional.of(new Rejection("stranger", "no writer of " + channel));
+    }
+
+    @Override
+    public Optional<Rejection> checkMember(String channel, SignedData caller) {
+        return checkRight(channel, "", caller.identity());
+    }
+
+    @Override
+    public Optional<Rejection> checkLocalAdmin(SignedData caller) {
+        return checkMember("", caller);
+    }
+}
