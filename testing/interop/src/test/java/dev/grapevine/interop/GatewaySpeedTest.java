@@ -19,7 +19,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same calls through our node's gateway and through that of a Go peer of the same organisation, in turns. Both run the chaincode.
+ * The same calls through our node's gateway and through that of a Go peer of the same organisation, in turns. Both run the chaincode,
+ * unless {@code -Dinterop.forward=true} leaves that to other peers.
  * Each turn takes {@code -Dinterop.turn}, five seconds for each kind of call where that is not given.
  */
 @FabricScenario
@@ -35,9 +36,7 @@ class GatewaySpeedTest {
     @Test
     void ourGatewayBesideAGoGateway() {
         try (FabricNetwork network = FabricNetwork.start("gateway-speed");
-                SampleChaincode chaincode = SampleChaincode.install(
-                        network,
-                        List.of(network.peer0(), network.peer1(), network.peer0OfOrg2(), network.joinGrapevine()))) {
+                SampleChaincode chaincode = SampleChaincode.install(network, endorsers(network))) {
             GrapevineNode node = network.grapevine();
             chaincode.define(CHAINCODE, SampleChaincode.BOTH);
             long height = network.peer0().height();
@@ -57,6 +56,13 @@ class GatewaySpeedTest {
                     .forEach(line -> Figures.note((peer == node ? "our" : "a Go peer's") + " gateway", line)));
             assertThat(paces.values()).allMatch(pace -> pace.failures() == 0);
         }
+    }
+
+    private static List<LabPeer> endorsers(FabricNetwork network) {
+        GrapevineNode node = network.joinGrapevine();
+        return Boolean.getBoolean("interop.forward")
+                ? List.of(network.peer0(), network.peer0OfOrg2())
+                : List.of(network.peer0(), network.peer0OfOrg2(), network.peer1(), node);
     }
 
     private static void measure(LabPeer peer, Pace pace, Duration time) {
