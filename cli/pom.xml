@@ -13,6 +13,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <dependencyLock.skipLock>false</dependencyLock.skipLock>
   </properties>
 
