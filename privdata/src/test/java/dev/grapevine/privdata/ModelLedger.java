@@ -3,7 +3,6 @@ package dev.grapevine.privdata;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignaturePolicy;
-import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.privdata.ModelChain.Written;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
