@@ -177,13 +177,6 @@ final class DemoNetwork implements AutoCloseable {
         }));
     }
 
-    /** Has transactions ordered that all write to a key which they found missing. Only the first can be valid. */
-    void race(String key, int transactions) {
-        submit(IntStream.range(0, transactions)
-                .mapToObj(number -> chaincode.transaction(
-                        chaincode.changes().read(key, null).write(key, "transaction " + number))));
-    }
-
     private void submit(Stream<Envelope> transactions) {
         TlsFiles tls = new TlsFiles(material.orderer().resolve("tls/ca.crt"), null, null);
         try (Connection connection =
