@@ -13,9 +13,11 @@ import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.GrapevineNode;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +42,8 @@ class SamplesTest {
     @AutoClose
     private ShimProcesses shims;
 
-    /** Whether peers and chaincodes show each other certificates. */
-    private boolean mutualTls;
+    /** Whether the stream to the chaincode has TLS. The shim for Node.js demands the peer's certificate; the shim for Java does not. */
+    private boolean secured;
 
     @BeforeAll
     static void start() throws IOException {
@@ -74,7 +76,7 @@ class SamplesTest {
             Map<String, String> variables = new HashMap<>(
                     Map.of("CORE_PEER_LOCALMSPID", node.organisation().mspId().name()));
             String[] ofNode = {};
-            if (mutualTls) {
+            if (secured) {
                 arguments.addAll(List.of(
                         "--chaincode-ca=" + roots,
                         "--chaincode-client-cert=" + certificate,
@@ -87,11 +89,11 @@ class SamplesTest {
                         "CORE_TLS_CLIENT_CERT_FILE",
                         certificate,
                         "CORE_TLS_CLIENT_CERT_PATH",
-                        certificate,
+                        inBase64(certificate),
                         "CORE_TLS_CLIENT_KEY_FILE",
                         key,
                         "CORE_TLS_CLIENT_KEY_PATH",
-                        key));
+                        inBase64(key)));
                 ofNode = new String[] {
                     "--chaincode-tls-cert-file=" + certificate,
                     "--chaincode-tls-key-file=" + key,
@@ -108,6 +110,12 @@ class SamplesTest {
             lab.settle();
         }
         lab.settle(name);
+    }
+
+    /** The Java shim wants its certificate and key a second time, in base64. */
+    private static String inBase64(String file) throws IOException {
+        return Files.write(Path.of(file + ".base64"), Base64.getEncoder().encode(Files.readAllBytes(Path.of(file))))
+                .toString();
     }
 
     private static String application(String folder, Map<String, String> variables, String... arguments)
@@ -226,9 +234,9 @@ class SamplesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"javascript", "java"})
-    void fungibleTokensOverMutualTls(String language) throws IOException {
+    void fungibleTokensOverTls(String language) throws IOException {
         String name = "erc20-" + language;
-        mutualTls = true;
+        secured = true;
         deploy(name, "token-erc-20/chaincode-" + language);
 
         call(1, "invoke", name, "Initialize", "grapes", "GRP", "2");
