@@ -173,6 +173,7 @@ public final class Discovery implements Membership {
     /** Asks for what we do not know of the membership: plain peers for all they know, and a neighbour for what differs. */
     void sync() {
         requests.ask(neighbourhood.plainPartners(any -> true, config.pullPeerNum()));
+        requests.askIfReplaced(swim.neighbours());
         digests.ask();
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -17,6 +18,20 @@ record MembershipRequests(NodePorts ports, OwnAlive own) {
         if (!peers.isEmpty()) {
             send(own.current(), peers);
         }
+    }
+
+    /**
+     * Asks the probed peers whose handshake did not announce our extensions: a Go peer has taken over the identity. It answers pings, so it
+     * would stay alive here without ever getting a heartbeat.
+     */
+    void askIfReplaced(List<PkiId> probed) {
+        ask(probed.stream()
+                .filter(peer -> ports.comm()
+                        .connection(peer)
+                        .filter(link -> link.revision() == 0)
+                        .isPresent())
+                .flatMap(peer -> ports.membership().lookup(peer).stream())
+                .toList());
     }
 
     /** Asks a peer that was dead to us, and to which we may have been dead as well: only what is news brings us back. */

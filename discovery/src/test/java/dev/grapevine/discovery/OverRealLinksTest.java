@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.GossipComm;
+import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.memory.MemoryNetwork;
 import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
@@ -46,18 +47,24 @@ class OverRealLinksTest {
     private final class Node {
         private final SigningIdentity identity;
         private final VirtualTime.Node loop = time.newNode();
+        private final Transport transport;
         private final Discovery discovery;
 
         Node(String name) {
+            this(name, true, "n0:7051");
+        }
+
+        Node(String name, boolean extensions, String... bootstrap) {
             RecordingMeters meters = new RecordingMeters();
             ModelledCrypto crypto = new ModelledCrypto(TestNetwork.ORG1);
             identity = ModelledCrypto.identity(TestNetwork.ORG1, name);
             IdentityStore identities = new IdentityStore(crypto, identity, 1000, loop.wallTime());
             RejectionLog rejections = new RejectionLog(loop, meters);
             String endpoint = name + ":7051";
+            transport = network.newTransport(endpoint, loop);
             GossipComm comm = new GossipComm(
-                    CommConfig.defaults(),
-                    network.newTransport(endpoint, loop),
+                    CommConfig.defaults().withExtensions(extensions),
+                    transport,
                     identity,
                     identities,
                     loop,
@@ -66,7 +73,7 @@ class OverRealLinksTest {
                     MemoryBudget.AMPLE,
                     meters);
             discovery = new Discovery(
-                    DiscoveryConfig.defaults(endpoint).withBootstrap("n0:7051"),
+                    DiscoveryConfig.defaults(endpoint).withBootstrap(bootstrap).withExtensions(extensions),
                     membership -> new NodePorts(
                             loop,
                             loop,
@@ -116,6 +123,21 @@ class OverRealLinksTest {
 
         model.cut = (from, to) -> false;
         assertThat(settles(nodes, Duration.ofSeconds(60))).isTrue();
+    }
+
+    @Test
+    void aGoPeerThatTakesAMembersPlaceUnnoticedAndKnowsNobodyIsIntroduced() {
+        Node staying = new Node("n0");
+        Node replaced = new Node("n1");
+        assertThat(settles(List.of(staying, replaced), Duration.ofSeconds(20))).isTrue();
+
+        replaced.transport.close();
+        replaced.loop.stop();
+        Node goPeer = new Node("n1", false);
+
+        assertThat(settles(List.of(staying, goPeer), Duration.ofSeconds(20))).isTrue();
+        assertThat(time.runUntil(() -> staying.discovery.extended().isEmpty(), Duration.ofSeconds(1)))
+                .isTrue();
     }
 
     private static boolean isLow(String address) {
