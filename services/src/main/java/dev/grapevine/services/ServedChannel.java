@@ -122,6 +122,11 @@ public final class ServedChannel implements EndorsingChannel {
             }
 
             @Override
+            public boolean isClosed() {
+                return ledger.isClosed();
+            }
+
+            @Override
             public long settledHeight() {
                 return ledger.settledHeight();
             }

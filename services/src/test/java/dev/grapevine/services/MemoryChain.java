@@ -14,6 +14,7 @@ import org.hyperledger.fabric.protos.common.Block;
 
 /** A chain in memory, for as long as a test takes. */
 public class MemoryChain implements DeliverChain {
+    private volatile boolean closed;
     public final AtomicInteger reads = new AtomicInteger();
     public final BlockingQueue<Runnable> ended = new LinkedBlockingQueue<>();
     public volatile long configSequence = 1;
@@ -36,6 +37,16 @@ public class MemoryChain implements DeliverChain {
     public void commit(Block block) {
         blocks.add(block);
         changed();
+    }
+
+    public void close() {
+        closed = true;
+        changed();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return closed;
     }
 
     public void changed() {

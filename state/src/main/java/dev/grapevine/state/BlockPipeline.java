@@ -82,7 +82,9 @@ public final class BlockPipeline implements BlockEntrance {
             } else if (inForce != gate.inForce()) {
                 verify(source, number, block, whenHeld, done);
             } else {
-                awaitConfiguration(new PrematureBlocks.Held(source, number, block, early, done), height, whenHeld);
+                // A copy, since the block may be a small slice of a large message, and only the block is counted.
+                ByteString own = ByteString.copyFrom(block.asReadOnlyByteBuffer());
+                awaitConfiguration(new PrematureBlocks.Held(source, number, own, early, done), height, whenHeld);
             }
         });
     }

@@ -1,8 +1,10 @@
 package dev.grapevine.state;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Payload;
 
@@ -90,7 +92,11 @@ final class StateResponses {
         size.seen(payloads.size(), bytes);
         if (blocks.buffer.hasBytes(bytes + bytesInVerification)
                 || contained.value().contains(blocks.buffer.next())) {
-            new Answer(source, contained.value(), payloads, bytes).verify();
+            long attached = payloads.stream()
+                    .flatMap(each -> each.getPrivateDataList().stream())
+                    .mapToLong(ByteString::size)
+                    .sum();
+            new Answer(source, contained.value(), bytes + attached).verify(payloads);
         } else {
             blocks.admission.refuse("full");
         }
@@ -114,19 +120,17 @@ final class StateResponses {
     private final class Answer {
         private final Source source;
         private final BlockRange range;
-        private final List<Payload> payloads;
         private final long bytes;
         private int open;
         private boolean spoiled;
 
-        Answer(Source source, BlockRange range, List<Payload> payloads, long bytes) {
+        Answer(Source source, BlockRange range, long bytes) {
             this.source = source;
             this.range = range;
-            this.payloads = payloads;
             this.bytes = bytes;
         }
 
-        void verify() {
+        void verify(List<Payload> payloads) {
             List<Payload> wanted = payloads.stream()
                     .filter(payload ->
                             blocks.admission.wants(payload.getSeqNum()) && !table.isVerifying(payload.getSeqNum()))
@@ -142,15 +146,17 @@ final class StateResponses {
             wanted.forEach(this::verify);
         }
 
-        /** A block that waits for a configuration no longer counts as part of the answer. */
+        /** A block that waits for a configuration no longer counts as part of the answer, so it must not keep its private data in memory. */
         private void verify(Payload payload) {
             boolean[] held = {false};
+            List<ByteString> attached = new ArrayList<>(payload.getPrivateDataList());
             Runnable whenHeld = () -> {
                 held[0] = true;
+                attached.clear();
                 context.scheduler().execute(this::closeOne);
             };
             blocks.verify(BlockSource.STATE_TRANSFER, payload.getSeqNum(), payload.getData(), whenHeld, verdict -> {
-                context.scheduler().attempt(() -> take(verdict, payload));
+                context.scheduler().attempt(() -> take(verdict, attached));
                 if (!held[0]) {
                     closeOne();
                 } else if (!(verdict instanceof BlockVerdict.Verified)) {
@@ -159,12 +165,10 @@ final class StateResponses {
             });
         }
 
-        private void take(BlockVerdict verdict, Payload payload) {
+        private void take(BlockVerdict verdict, List<ByteString> attached) {
             if (verdict instanceof BlockVerdict.Verified verified) {
-                if (payload.getPrivateDataCount() > 0) {
-                    context.scheduler()
-                            .attempt(() -> attachments.received(
-                                    source.peer(), verified.block(), payload.getPrivateDataList()));
+                if (!attached.isEmpty()) {
+                    context.scheduler().attempt(() -> attachments.received(source.peer(), verified.block(), attached));
                 }
                 blocks.addTransferred(verified.block());
             } else if (verdict instanceof BlockVerdict.Refused refused) {

@@ -32,7 +32,7 @@ record GoPeerFolder(Path root) {
 
     /** The channels that have block files; none if no Go peer has run here. */
     List<ChannelId> channels() throws IOException {
-        if (Files.notExists(chains())) {
+        if (Files.notExists(root.resolve("ledgersData")) || Files.notExists(chains())) {
             return List.of();
         }
         try (Stream<Path> folders = Files.list(chains())) {

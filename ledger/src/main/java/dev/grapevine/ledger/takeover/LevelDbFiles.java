@@ -25,6 +25,7 @@ final class LevelDbFiles {
     private static final int FULL = 1;
     private static final int LAST = 4;
     private static final int FOOTER = 48;
+    private static final long TABLE_MAGIC = 0xdb4775248b80fb57L;
     private static final int BLOCK_TRAILER = 5;
     private static final int SNAPPY = 1;
     private static final int PUT = 1;
@@ -100,6 +101,13 @@ final class LevelDbFiles {
     /** The footer names the index block, whose values name the data blocks. */
     private static void readTable(Path file, Reader reader) throws IOException {
         byte[] table = Files.readAllBytes(file);
+        // A process that ends in a compaction leaves a table without a footer. Its entries are still in the older
+        // tables.
+        if (table.length < FOOTER
+                || ByteBuffer.wrap(table).order(ByteOrder.LITTLE_ENDIAN).getLong(table.length - Long.BYTES)
+                        != TABLE_MAGIC) {
+            return;
+        }
         List<Map.Entry<ByteString, ByteString>> index;
         try {
             CodedInputStream footer = CodedInputStream.newInstance(table, table.length - FOOTER, FOOTER);

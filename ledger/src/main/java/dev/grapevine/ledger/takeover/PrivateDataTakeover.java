@@ -11,6 +11,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +89,7 @@ public final class PrivateDataTakeover {
     private void offerAll() {
         tooEarly = false;
         try {
-            goPeer.readUncommittedSets(ledger.channel(), this::push);
+            takeUncommittedOnce();
             if (ledger.chain().first() > 0 || !privateData.missingCounts().isEmpty()) {
                 goPeer.readCommittedSets(ledger.channel(), this::add);
                 offerBatch();
@@ -104,6 +105,18 @@ public final class PrivateDataTakeover {
         }
         if (tooEarly) {
             loop.execute(() -> loop.schedule(RETRY, this::whenValidated));
+        }
+    }
+
+    /** Pushed again at each start, a set that no transaction claims would never expire, and would outlive the purge of its key. */
+    private void takeUncommittedOnce() throws IOException {
+        Path mark = goPeer.root()
+                .resolve("ledgers")
+                .resolve(ledger.channel().name())
+                .resolve("transient-store-taken");
+        if (Files.notExists(mark)) {
+            goPeer.readUncommittedSets(ledger.channel(), this::push);
+            Files.createFile(mark);
         }
     }
 

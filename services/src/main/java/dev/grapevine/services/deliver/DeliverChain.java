@@ -23,6 +23,11 @@ public interface DeliverChain {
         return 0;
     }
 
+    /** Whether the chain will never grow or be read again, as after its channel was left. */
+    default boolean isClosed() {
+        return false;
+    }
+
     /** A block from {@link #first} on and below the height. */
     Block block(long number);
 

@@ -164,6 +164,10 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
     /** Sends one block or ends the seek; false when it has to wait for the chain. */
     private boolean sendNext(Seek current) {
         DeliverChain chain = current.chain();
+        if (chain.isClosed()) {
+            end(Status.SERVICE_UNAVAILABLE);
+            return false;
+        }
         if (Long.compareUnsigned(next, chain.height()) >= 0) {
             if (range.failIfNotReady()) {
                 end(Status.NOT_FOUND);

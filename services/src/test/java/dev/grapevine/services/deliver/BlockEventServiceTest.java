@@ -107,6 +107,16 @@ class BlockEventServiceTest {
     }
 
     @Test
+    void aClientThatWaitsAtTheTipIsToldWhenTheChannelIsLeft() {
+        requests.onNext(seek(NEWEST, FOREVER));
+        assertBlock(2);
+
+        chain.close();
+
+        assertStatus(Status.SERVICE_UNAVAILABLE);
+    }
+
+    @Test
     void fromNewestToNewestIsOneBlock() {
         requests.onNext(seek(NEWEST, NEWEST));
 
