@@ -19,11 +19,12 @@ public final class KeyText extends ArgumentText {
                         code -> Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(code.group(1), 16))));
     }
 
-    /** A key on one line, without a tab. */
+    /** A key on one line, without a tab. The replacement character is escaped too: typed as it is, it would count as a fault of encoding. */
     public static String of(String key) {
         return Printable.lines(key.replace("\\u", "\\u005cu")
                 .replace("\t", "\\u0009")
                 .replace("\n", "\\u000a")
-                .replace("\r", "\\u000d"));
+                .replace("\r", "\\u000d")
+                .replace("\uFFFD", "\\ufffd"));
     }
 }

@@ -14,6 +14,7 @@ class KeyTextTest {
         assertThat(KeyText.of(key)).isEqualTo("\\u0000color~name\\u0000blue\\u0000a1\\u0000");
         assertThat(KeyText.of("C:\\temp\\büro")).isEqualTo("C:\\temp\\büro");
         assertThat(KeyText.of("\\u0041")).isEqualTo("\\u005cu0041");
+        assertThat(new KeyText().convert(KeyText.of("\uFFFD"))).isEqualTo("\uFFFD");
     }
 
     @Property

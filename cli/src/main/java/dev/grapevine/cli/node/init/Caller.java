@@ -42,6 +42,8 @@ final class Caller implements AutoCloseable {
             resources.close();
             throw new CommandFailure("cannot make a temporary folder", e);
         }
+        // Waiting for silent nodes takes long enough for a Ctrl-C, which must not leave the keys behind.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::removeKeys, "remove-keys"));
         files.writeTo(folder);
     }
 
@@ -110,6 +112,13 @@ final class Caller implements AutoCloseable {
     @Override
     public void close() {
         resources.close();
+        removeKeys();
+    }
+
+    private synchronized void removeKeys() {
+        if (Files.notExists(folder)) {
+            return;
+        }
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
