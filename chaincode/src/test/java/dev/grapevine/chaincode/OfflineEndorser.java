@@ -68,7 +68,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     private static final String OWN = "Org1MSP";
     private static final ByteString CALLER = ByteString.copyFromUtf8("a caller");
 
-    /** What the peer has said to chaincodes after their registration. */
+    /** The messages that the peer has sent to chaincodes after their registration. */
     public final List<ChaincodeMessage> said = new ArrayList<>();
 
     /** The running timers, the oldest first. */

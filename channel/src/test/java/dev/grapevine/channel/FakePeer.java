@@ -45,7 +45,7 @@ final class FakePeer {
     final List<FakeReceived> toDiscovery = new ArrayList<>();
     final List<VerifiedBlock> delivered = new ArrayList<>();
 
-    /** What verifies the blocks again that wait for a configuration. */
+    /** The tasks that verify blocks again once their configuration has come. */
     final List<Runnable> held = new ArrayList<>();
 
     long gossipLimit = -1;

@@ -36,7 +36,7 @@ public final class FairLimit {
         total -= amount;
     }
 
-    /** What all users hold together. */
+    /** The amount that all users hold together. */
     public synchronized long total() {
         return total;
     }

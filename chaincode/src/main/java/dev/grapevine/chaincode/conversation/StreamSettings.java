@@ -3,7 +3,7 @@ package dev.grapevine.chaincode.conversation;
 import dev.grapevine.proto.Meters;
 
 /**
- * What the streams to all chaincodes of a peer have in common.
+ * The settings that the streams to all chaincodes of a peer share.
  *
  * @param memory the bytes that chaincodes can make the peer hold
  */

@@ -33,7 +33,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What no recording has: refusals of the peer itself, and chaincodes that want too much. After each test nothing is held any more. */
+/** The cases that no recording has: refusals of the peer itself, and chaincodes that want too much. After each test nothing is held any more. */
 class EndorserTest {
     private static final int MEMORY = 96 << 20;
     private static final ByteString MEGABYTE = ByteString.copyFrom(new byte[1 << 20]);

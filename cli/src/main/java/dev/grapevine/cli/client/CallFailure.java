@@ -75,7 +75,7 @@ final class CallFailure {
                 .orElseGet(() -> address + " cannot be reached: " + causes.get(causes.size() - 1));
     }
 
-    /** What the nodes have said that a gateway has asked, a line each. */
+    /** The answers of the nodes that a gateway has asked, a line each. */
     static String details(StatusRuntimeException refusal) {
         com.google.rpc.Status status = StatusProto.fromThrowable(refusal);
         return status == null

@@ -49,7 +49,7 @@ public record GatewayClient(Connection connection, String channel) {
 
     /** A transaction that is endorsed and signed, and still to be ordered. */
     public record Endorsed(String id, Envelope envelope) {
-        /** What the chaincode has returned. */
+        /** The result that the chaincode has returned. */
         public ByteString result() {
             Transaction transaction = PeerClient.parse(
                     PeerClient.parse(envelope.getPayload(), Payload.parser()).getData(), Transaction.parser());

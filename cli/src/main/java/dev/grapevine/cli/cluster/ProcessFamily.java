@@ -54,7 +54,7 @@ final class ProcessFamily {
         return state.startsWith("Z", state.lastIndexOf(')') + 2);
     }
 
-    /** What the system says of a process; empty if the system does not tell, as for processes of other users. */
+    /** A file of a process below /proc; empty if the system does not tell, as for processes of other users. */
     private static String read(ProcessHandle process, String what) {
         try {
             return Files.readString(
