@@ -7,6 +7,7 @@ import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.policy.SignatureSet;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
@@ -112,11 +113,10 @@ public final class NetworkTrust implements MessageCrypto {
     }
 
     private static boolean maySign(Trust.TrustedChannel joined, SignedData signed) {
-        return fault(joined.config(), ChannelConfig.READERS, signed).isEmpty();
-    }
-
-    private static Optional<Rejection> fault(ChannelConfig config, String policy, SignedData signed) {
-        return config.signatures(List.of(signed)).evaluate(config.policy(policy));
+        ChannelConfig config = joined.config();
+        return config.signatures(List.of(signed))
+                .evaluate(config.policy(ChannelConfig.READERS))
+                .isEmpty();
     }
 
     @Override
@@ -144,9 +144,11 @@ public final class NetworkTrust implements MessageCrypto {
         if (config.isEmpty()) {
             return Verdict.rejected(unknown(channel));
         }
-        Optional<Rejection> why = fault(config.get(), policy, signed);
-        return why.<Verdict<Identity>>map(Verdict::rejected)
-                .orElseGet(() -> config.get().msps().deserialize(signed.identity()));
+        Verdict<Identity> client = config.get().msps().deserialize(signed.identity());
+        return SignatureSet.ofClient(client, signed)
+                .evaluate(config.get().policy(policy))
+                .<Verdict<Identity>>map(Verdict::rejected)
+                .orElse(client);
     }
 
     /** Checks that a signature is of a member of the node's own organisation (Fabric's local policy Members). */

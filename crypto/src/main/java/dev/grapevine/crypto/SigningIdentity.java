@@ -17,6 +17,11 @@ public interface SigningIdentity extends PayloadSigner {
 
     PkiId pkiId();
 
+    /** Signs what this peer will have to verify in a block. An implementation may spare that check. */
+    default ByteString endorse(ByteString payload) {
+        return sign(payload);
+    }
+
     /** An envelope of the ordering service's kind, signed by this identity. */
     default Envelope envelope(Header header, ByteString data) {
         ByteString payload =

@@ -67,7 +67,7 @@ public record Answer(
             answer.setVersion(1)
                     .setEndorsement(Endorsement.newBuilder()
                             .setEndorser(peer.serialized())
-                            .setSignature(peer.sign(answer.getPayload().concat(peer.serialized()))));
+                            .setSignature(peer.endorse(answer.getPayload().concat(peer.serialized()))));
         }
         return answer.build();
     }

@@ -8,6 +8,7 @@ import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,9 @@ public final class Identity {
     private final Certificate certificate;
     private final Rules rules;
     private final PayloadVerifier verifier;
+    /** Stands for this identity among the known signatures: another MSP may have the same certificate, and another hash. */
+    private final ByteString signer;
+
     private Rules.@Nullable Judged validity;
 
     Identity(Msp msp, PkiId pkiId, ByteString serialized, Certificate certificate, Rules rules)
@@ -36,6 +40,9 @@ public final class Identity {
         this.certificate = certificate;
         this.rules = rules;
         this.verifier = msp.verifier(certificate);
+        this.signer = Sha256.of(
+                certificate.der(),
+                ByteString.copyFromUtf8(msp.hashFamily().map(Enum::name).orElse("")));
     }
 
     /**
@@ -122,7 +129,21 @@ public final class Identity {
 
     /** Whether the signature over the message is of this identity's key; asks nothing else. */
     public boolean verify(ByteString signature, ByteString message) {
-        return verifier.verify(signature, message);
+        return msp.knownSignatures().contains(signer, signature, message) || verifier.verify(signature, message);
+    }
+
+    /** As {@link #verify}, for a signature that will come again: the next check of a good one costs only a hash. */
+    public boolean verifyAndRemember(ByteString signature, ByteString message) {
+        boolean good = verify(signature, message);
+        if (good) {
+            remember(signature, message);
+        }
+        return good;
+    }
+
+    /** Takes a signature for good without a check. */
+    void remember(ByteString signature, ByteString message) {
+        msp.knownSignatures().add(signer, signature, message);
     }
 
     /** Why this identity is not what the principal demands; empty if it is. */

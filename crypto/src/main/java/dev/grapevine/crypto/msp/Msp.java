@@ -3,6 +3,7 @@ package dev.grapevine.crypto.msp;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.sign.HashFamily;
+import dev.grapevine.crypto.sign.KnownSignatures;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.MspId;
@@ -153,6 +154,10 @@ public final class Msp {
     /** The hash over which members sign; empty if the configuration names an unknown one. */
     public Optional<HashFamily> hashFamily() {
         return hashes;
+    }
+
+    KnownSignatures knownSignatures() {
+        return provider.known();
     }
 
     ByteString identifier(Certificate certificate) {

@@ -27,6 +27,8 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 public final class X509SigningIdentity implements SigningIdentity {
     private final Identity identity;
     private final PayloadSigner signer;
+    /** Whether a signature of the key has been verified with the certificate. A program may give a key that belongs to another one. */
+    private volatile boolean keyFits;
 
     private X509SigningIdentity(Identity identity, PayloadSigner signer) {
         this.identity = identity;
@@ -111,6 +113,17 @@ public final class X509SigningIdentity implements SigningIdentity {
     @Override
     public ByteString sign(ByteString payload) {
         return signer.sign(payload);
+    }
+
+    @Override
+    public ByteString endorse(ByteString payload) {
+        ByteString signature = sign(payload);
+        if (keyFits) {
+            identity.remember(signature, payload);
+        } else {
+            keyFits = identity.verifyAndRemember(signature, payload);
+        }
+        return signature;
     }
 
     @Override

@@ -62,6 +62,17 @@ public final class SignatureSet {
         return new SignatureSet(List.copyOf(signers));
     }
 
+    /**
+     * Verifies the signature of a client and remembers it: the endorser checks a proposal after the gateway, and a submitted transaction
+     * comes back in a block.
+     */
+    public static SignatureSet ofClient(Verdict<Identity> client, SignedData signed) {
+        return new SignatureSet(client.accepted().stream()
+                .filter(identity -> identity.verifyAndRemember(signed.signature(), signed.data()))
+                .map(Signer::new)
+                .toList());
+    }
+
     /** Why these signatures do not satisfy a policy; empty if they do. */
     public Optional<Rejection> evaluate(Policy policy) {
         return policy.evaluate(signers);

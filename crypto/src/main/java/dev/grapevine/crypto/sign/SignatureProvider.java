@@ -31,6 +31,7 @@ public final class SignatureProvider {
     private final Provider provider;
     private final Algorithm verification;
     private final Algorithm signing;
+    private final KnownSignatures known = new KnownSignatures();
 
     private SignatureProvider(Provider provider, String signing) {
         this.provider = provider;
@@ -78,6 +79,11 @@ public final class SignatureProvider {
     /** The name of the platform provider behind it, for the log. */
     public String name() {
         return provider.getName();
+    }
+
+    /** The signatures that need no second check, shared by all MSPs that use this provider. */
+    public KnownSignatures known() {
+        return known;
     }
 
     /**
