@@ -3,10 +3,10 @@ package dev.grapevine.node;
 import dev.grapevine.comm.grpc.Libraries;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.time.WorkerQueue;
-import java.util.concurrent.BlockingQueue;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -17,32 +17,36 @@ import org.slf4j.LoggerFactory;
  * clients, and memory. Close it after the peers.
  */
 public final class NodeResources implements AutoCloseable {
-    private static final long IDLE_SECONDS = 30;
+    private static final Duration IDLE = Duration.ofSeconds(30);
     private static final int MAX_SERVICE_THREADS = 64;
 
     private final MemoryWatch memory;
     private final NettyThreads network;
     private final ThreadPoolExecutor workers;
-    private final ThreadPoolExecutor services;
+    private final ExecutorService services;
     private final ProcessMemory heap = new ProcessMemory(Runtime.getRuntime().maxMemory());
 
     private NodeResources(MemoryWatch memory, NettyThreads network, int workerThreads) {
         this.memory = memory;
         this.network = network;
-        this.workers = pool("grapevine-worker", workerThreads, new WorkerQueue());
-        this.services = pool("grapevine-service", MAX_SERVICE_THREADS, new LinkedBlockingQueue<>());
+        this.workers = new ThreadPoolExecutor(
+                workerThreads,
+                workerThreads,
+                IDLE.toSeconds(),
+                TimeUnit.SECONDS,
+                new WorkerQueue(),
+                daemons("grapevine-worker"));
+        workers.allowCoreThreadTimeOut(true);
+        this.services = new ServiceThreads(MAX_SERVICE_THREADS, IDLE, daemons("grapevine-service"));
     }
 
-    private ThreadPoolExecutor pool(String name, int threads, BlockingQueue<Runnable> queue) {
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, queue, task -> {
-                    Thread thread = new Thread(task, name);
-                    thread.setDaemon(true);
-                    thread.setUncaughtExceptionHandler(memory);
-                    return thread;
-                });
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+    private ThreadFactory daemons(String name) {
+        return task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            thread.setUncaughtExceptionHandler(memory);
+            return thread;
+        };
     }
 
     /** One network thread and one worker for each processor. */

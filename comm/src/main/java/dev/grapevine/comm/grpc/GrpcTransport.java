@@ -14,8 +14,6 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
 import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -105,7 +103,7 @@ public final class GrpcTransport implements Transport {
                 .handshakeTimeout(settings.connectionTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
         admission.guard(builder, threads.server());
-        builder.directExecutor().callExecutor(new ExecutorOfCall(services));
+        new CallThreads(services).install(builder);
         if (tls != null && clientTrust != null) {
             builder.sslContext(TlsContexts.server(tls, clientTrust, admission.rareClients()));
         }
@@ -237,14 +235,6 @@ public final class GrpcTransport implements Transport {
     @Override
     public ByteString tlsCertificateHash() {
         return tls == null ? ByteString.EMPTY : tls.server().hash();
-    }
-
-    /** Where a call is served. */
-    private record ExecutorOfCall(Executor services) implements ServerCallExecutorSupplier {
-        @Override
-        public <Q, A> Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
-            return GossipMethods.SERVICE.equals(call.getMethodDescriptor().getServiceName()) ? Runnable::run : services;
-        }
     }
 
     /** Told on one of Netty's threads; what matters is only whether an answer came. */

@@ -16,17 +16,18 @@ import javax.net.ssl.SSLSession;
 
 /** Lets services ask for the hash of the TLS certificate that the client of the call at hand presented. */
 public final class ClientCertificates implements ServerInterceptor {
-    private static final Context.Key<ByteString> HASH = Context.keyWithDefault("client certificate", ByteString.EMPTY);
+    private static final Context.Key<Attributes> CALL =
+            Context.keyWithDefault("attributes of the call", Attributes.EMPTY);
 
     /** SHA-256 of the certificate's DER; empty if the client presented none. To be called on the call's own thread. */
     public static ByteString current() {
-        return HASH.get();
+        return hash(CALL.get());
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        Context context = Context.current().withValue(HASH, hash(call.getAttributes()));
+        Context context = Context.current().withValue(CALL, call.getAttributes());
         return Contexts.interceptCall(context, call, headers, next);
     }
 

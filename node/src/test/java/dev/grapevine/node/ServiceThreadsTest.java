@@ -1,0 +1,83 @@
+package dev.grapevine.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class ServiceThreadsTest {
+    private final List<Throwable> escaped = new CopyOnWriteArrayList<>();
+    private final List<Object> seen = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Boolean> release = new CompletableFuture<>();
+
+    private ServiceThreads threads(int limit) {
+        return new ServiceThreads(limit, Duration.ofSeconds(1), task -> {
+            Thread thread = new Thread(task);
+            thread.setUncaughtExceptionHandler((failed, failure) -> escaped.add(failure));
+            return thread;
+        });
+    }
+
+    private void finish(ServiceThreads threads) throws InterruptedException {
+        threads.shutdown();
+        release.complete(true);
+        assertThat(threads.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+    }
+
+    @Test
+    void tasksThatWaitDelayNoOthersBelowTheLimit() throws InterruptedException {
+        ServiceThreads threads = threads(3);
+        CountDownLatch begun = new CountDownLatch(3);
+
+        IntStream.range(0, 4)
+                .forEach(task -> threads.execute(() -> {
+                    seen.add(task);
+                    begun.countDown();
+                    release.join();
+                }));
+
+        begun.await();
+        assertThat(seen).containsExactlyInAnyOrder(0, 1, 2);
+        finish(threads);
+        assertThat(seen).endsWith(3);
+    }
+
+    @Test
+    void tasksBeyondTheLimitRunInOrderEvenAfterAShutdown() throws InterruptedException {
+        ServiceThreads threads = threads(1);
+        threads.execute(release::join);
+        IntStream.range(0, 3).forEach(task -> threads.execute(() -> seen.add(task)));
+
+        finish(threads);
+
+        assertThat(seen).containsExactly(0, 1, 2);
+        assertThatThrownBy(() -> threads.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
+    }
+
+    @Test
+    void aTaskThatFailsOrIsInterruptedIsReportedAndHarmsNoOther() throws InterruptedException {
+        ServiceThreads threads = threads(1);
+        OutOfMemoryError failure = new OutOfMemoryError("of the test");
+        threads.execute(() -> {
+            release.join();
+            Thread.currentThread().interrupt();
+            throw failure;
+        });
+        threads.execute(() -> seen.add(Thread.currentThread().isInterrupted()));
+
+        finish(threads);
+
+        assertThat(escaped).containsExactly(failure);
+        assertThat(seen).containsExactly(false);
+    }
+}
