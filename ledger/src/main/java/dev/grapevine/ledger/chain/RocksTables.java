@@ -78,6 +78,9 @@ final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
             .setWriteBufferSize(16 * MIB)
             .setArenaBlockSize(ARENA_BLOCK)
             .setCompressionType(CompressionType.NO_COMPRESSION)
+            // A filter of 32 KiB spares most searches for a new key or id the way through the memtable.
+            .setMemtablePrefixBloomSizeRatio(0.002)
+            .setMemtableWholeKeyFiltering(true)
             .setTableFormatConfig(cached().setFilterPolicy(filter));
 
     private final ColumnFamilyOptions large = new ColumnFamilyOptions()
