@@ -33,6 +33,8 @@ final class ChannelsCommand implements Callable<Integer> {
     private static final int BLOCK_TRANSACTIONS = 20;
 
     private static final int VALUE_BYTES = 100_000;
+    private static final int MAX_PRIVATE_MEBIBYTES = 90;
+    private static final int CLIENTS = 4;
 
     @Mixin
     private Output output;
@@ -51,6 +53,13 @@ final class ChannelsCommand implements Callable<Integer> {
             description = "Blocks of 2 MB in each channel (${DEFAULT-VALUE}). The disk needs room for them four times.")
     private int blocks;
 
+    @Option(
+            names = "--private",
+            paramLabel = "MIB",
+            description = "In place of these blocks, have the peer endorse and commit one transaction in each channel"
+                    + " that writes so many MiB of private data. A Go peer needs Fabric's ccaas builder for it.")
+    private int privateMebibytes;
+
     @Mixin
     private MeasuredProgram program;
 
@@ -59,11 +68,17 @@ final class ChannelsCommand implements Callable<Integer> {
         if (count < 1 || blocks < 1) {
             throw new WrongUsage("--channels and --blocks must be at least 1");
         }
-        try (WorkFolder folder = WorkFolder.of(program.directory);
+        if (privateMebibytes < 0 || privateMebibytes > MAX_PRIVATE_MEBIBYTES) {
+            throw new WrongUsage("--private must be between 0 and " + MAX_PRIVATE_MEBIBYTES);
+        }
+        boolean byPeer = privateMebibytes > 0;
+        try (WorkFolder folder = program.folder(byPeer);
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains chains = new ValidChains(folder.path());
             if (!chains.exist()) {
-                ValidChains.Load load = new ValidChains.Load(blocks, BLOCK_TRANSACTIONS, 1, VALUE_BYTES);
+                ValidChains.Load load = byPeer
+                        ? ValidChains.Load.NONE
+                        : new ValidChains.Load(blocks, BLOCK_TRANSACTIONS, 1, VALUE_BYTES);
                 int port = Ports.free();
                 output.during(() -> "making the chains", () -> chains.make(port, count, load));
             }
@@ -75,21 +90,35 @@ final class ChannelsCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static Map<String, Object> measure(ValidChains chains, MeasuredPeer peer, Path data) throws IOException {
+    private Map<String, Object> measure(ValidChains chains, MeasuredPeer peer, Path data) throws IOException {
         List<ChannelId> channels = chains.channels();
         Map<String, Object> figures = new LinkedHashMap<>();
         channels.forEach(peer::join);
         figures.put("channels", channels.size());
         figures.put("empty_handles", peer.load().handles());
         figures.put("empty_kib_each", kibibytesOnDisk(data) / channels.size());
+        if (privateMebibytes == 0) {
+            figures.putAll(fill(peer, channels, new RunningOrderer(chains, chains.ordererData())));
+            return figures;
+        }
+        try (EndorsedChains endorsed =
+                new EndorsedChains(chains, peer, new LoadChaincode.Writes(0, 0, privateMebibytes << 20))) {
+            endorsed.deploy();
+            output.during(() -> "endorsing", () -> endorsed.endorse(1, CLIENTS));
+            figures.putAll(fill(peer, channels, endorsed.order()));
+        }
+        return figures;
+    }
 
-        try (RunningOrderer orderer = new RunningOrderer(chains)) {
+    /** Has the peer read all blocks and start again; then stops the ordering node. */
+    private static Map<String, Object> fill(MeasuredPeer peer, List<ChannelId> channels, RunningOrderer orderer) {
+        Map<String, Object> figures = new LinkedHashMap<>();
+        try (orderer) {
             long all = channels.stream().mapToLong(orderer::height).sum();
             ProcessLoad busy = peer.load();
             figures.put("peak_handles", awaitBlocks(peer, all));
             figures.put("peak_mib", busy.peakMebibytes());
             figures.put("busy_s", busy.seconds());
-
             peer.restart();
             ProcessLoad restarted = peer.load();
             awaitBlocks(peer, all);

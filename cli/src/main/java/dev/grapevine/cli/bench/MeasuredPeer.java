@@ -79,7 +79,7 @@ final class MeasuredPeer implements AutoCloseable {
     void join(ChannelId channel) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (true) {
-            try (Connection connection = connect()) {
+            try (Connection connection = connect("Admin")) {
                 new PeerClient(connection).join(Input.read(chain.genesis(channel)));
                 return;
             } catch (CommandFailure e) {
@@ -91,14 +91,15 @@ final class MeasuredPeer implements AutoCloseable {
         }
     }
 
-    private Connection connect() {
+    /** @param user of the peer's organisation */
+    Connection connect(String user) {
         return Connection.open(
-                "localhost:" + port, chain.user("Admin"), new TlsFiles(own.resolve("tls/ca.crt"), null, null));
+                "localhost:" + port, chain.user(user), new TlsFiles(own.resolve("tls/ca.crt"), null, null));
     }
 
     /** Whether it has found all transactions of a block valid. */
     boolean hasValidated(long block) {
-        try (Connection connection = connect()) {
+        try (Connection connection = connect("Admin")) {
             ByteString codes = new PeerClient(connection)
                     .block(ValidChains.FIRST.name(), block)
                     .getMetadata()

@@ -1,7 +1,9 @@
 package dev.grapevine.cli.bench;
 
 import dev.grapevine.cli.Grapevine;
+import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.cli.demo.WorkFolder;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -17,8 +19,7 @@ final class MeasuredProgram {
             paramLabel = "DIR",
             description = "Where to keep the chain and its keys. If there is one, it is used as it is, to measure"
                     + " another peer with. Without, a temporary folder that is removed.")
-    @Nullable
-    Path directory;
+    private @Nullable Path directory;
 
     @Option(
             names = "--peer",
@@ -28,6 +29,14 @@ final class MeasuredProgram {
                             + " Fabric's variables, and finds its core.yaml in FABRIC_CFG_PATH. Without, this very"
                             + " command.")
     private @Nullable String program;
+
+    /** @param endorsed whether the peer endorses the transactions itself */
+    WorkFolder folder(boolean endorsed) {
+        if (endorsed && directory != null) {
+            throw new WrongUsage("a chain that the peer endorses is of no use to another peer; leave --dir out");
+        }
+        return WorkFolder.of(directory);
+    }
 
     /** The command line of the peer. A Grapevine peer runs with the options that this process has. */
     List<String> command(Path data) throws IOException {

@@ -17,9 +17,10 @@ final class RunningOrderer implements AutoCloseable {
     private final DevelopmentOrderer orderer;
     private final OrdererServer server;
 
-    RunningOrderer(ValidChains chains) throws IOException {
+    /** @param folder has the blocks; {@code chains} has the keys and the address */
+    RunningOrderer(ValidChains chains, Path folder) throws IOException {
         try {
-            orderer = DevelopmentOrderer.open(chains.ordererData(), chains.orderer(), SignatureProvider.fastest());
+            orderer = DevelopmentOrderer.open(folder, chains.orderer(), SignatureProvider.fastest());
             Path tls = chains.material().orderer().resolve("tls");
             OrdererServer.Tls credentials = new OrdererServer.Tls(
                     TlsCredentials.ofFiles(tls.resolve("server.crt"), tls.resolve("server.key")), List.of());

@@ -1,6 +1,7 @@
 package dev.grapevine.cli.bench;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.BlockHash;
@@ -39,7 +40,9 @@ record ValidChains(Path folder, NetworkMaterial material) {
      * @param transactions in each block
      * @param writes keys that each transaction writes, with random values of {@code valueBytes}
      */
-    record Load(long blocks, int transactions, int writes, int valueBytes) {}
+    record Load(long blocks, int transactions, int writes, int valueBytes) {
+        static final Load NONE = new Load(0, 0, 0, 0);
+    }
 
     ValidChains(Path folder) {
         this(folder, new NetworkMaterial(folder));
@@ -117,16 +120,20 @@ record ValidChains(Path folder, NetworkMaterial material) {
         private ByteString transaction() {
             ChaincodeChanges changes = chaincode.changes().read(newKey(), null);
             for (int write = 0; write < load.writes(); write++) {
-                byte[] value = new byte[load.valueBytes()];
-                ThreadLocalRandom.current().nextBytes(value);
-                changes.write(newKey(), ByteString.copyFrom(value));
+                changes.write(newKey(), newValue(load.valueBytes()));
             }
             return chaincode.transaction(changes).toByteString();
         }
+    }
 
-        private static String newKey() {
-            return "asset-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
-        }
+    static String newKey() {
+        return "asset-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+    }
+
+    static ByteString newValue(int bytes) {
+        byte[] value = new byte[bytes];
+        ThreadLocalRandom.current().nextBytes(value);
+        return UnsafeByteOperations.unsafeWrap(value);
     }
 
     Path genesis(ChannelId channel) {
@@ -146,7 +153,8 @@ record ValidChains(Path folder, NetworkMaterial material) {
         return NetworkMaterial.identity(material.user(name), NetworkMaterial.mspId(1), PROVIDER);
     }
 
-    private X509SigningIdentity identity(int organisation) {
+    /** The first peer of an organisation. */
+    X509SigningIdentity identity(int organisation) {
         return NetworkMaterial.identity(material.peer(organisation, 0), NetworkMaterial.mspId(organisation), PROVIDER);
     }
 

@@ -6,10 +6,13 @@ import dev.grapevine.cli.Output;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.simulation.bench.Ports;
+import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,6 +28,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class ValidateCommand implements Callable<Integer> {
     private static final int VALUE_BYTES = 200;
+    private static final int CLIENTS = 32;
 
     @Mixin
     private Output output;
@@ -32,10 +36,9 @@ final class ValidateCommand implements Callable<Integer> {
     @Option(
             names = "--transactions",
             paramLabel = "N",
-            defaultValue = "200000",
             description = "How many transactions, rounded up to blocks of " + ValidationSpeed.BLOCK_TRANSACTIONS
-                    + " (${DEFAULT-VALUE}). Each takes 5 KB of the disk, twice.")
-    private long transactions;
+                    + " (200000; 40000 if the peer endorses them). Each takes 5 KB of the disk, twice.")
+    private @Nullable Integer transactions;
 
     @Option(
             names = "--writes",
@@ -44,37 +47,73 @@ final class ValidateCommand implements Callable<Integer> {
             description = "Keys that each transaction writes, with values of 200 bytes (${DEFAULT-VALUE}).")
     private int writes;
 
+    @Option(
+            names = "--endorse",
+            description =
+                    "Have the peer endorse the transactions first, with a chaincode as a service, and measure that"
+                            + " too. A Go peer needs Fabric's ccaas builder for it.")
+    private boolean endorse;
+
+    @Option(
+            names = "--private",
+            description = "As --endorse, and each transaction also writes a value of 200 bytes to a collection.")
+    private boolean privately;
+
     @Mixin
     private MeasuredProgram program;
 
     @Override
     public Integer call() throws IOException {
-        if (transactions < 1 || writes < 0) {
+        boolean byPeer = endorse || privately;
+        long wanted = transactions != null ? transactions : byPeer ? 40_000 : 200_000;
+        if (wanted < 1 || writes < 0) {
             throw new WrongUsage("--transactions must be at least 1, and --writes not negative");
         }
-        try (WorkFolder folder = WorkFolder.of(program.directory);
+        long blocks = (wanted + ValidationSpeed.BLOCK_TRANSACTIONS - 1) / ValidationSpeed.BLOCK_TRANSACTIONS;
+        try (WorkFolder folder = program.folder(byPeer);
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains chain = new ValidChains(folder.path());
             if (!chain.exist()) {
-                int each = ValidationSpeed.BLOCK_TRANSACTIONS;
-                ValidChains.Load load =
-                        new ValidChains.Load((transactions + each - 1) / each, each, writes, VALUE_BYTES);
+                ValidChains.Load load = byPeer
+                        ? ValidChains.Load.NONE
+                        : new ValidChains.Load(blocks, ValidationSpeed.BLOCK_TRANSACTIONS, writes, VALUE_BYTES);
                 int port = Ports.free();
                 output.during(() -> "making the chain", () -> chain.make(port, 1, load));
             }
-            JsonNode figures = Json.of(measure(chain, data.path()));
+            JsonNode figures =
+                    Json.of(byPeer ? endorseAndMeasure(chain, data.path(), blocks) : measure(chain, data.path()));
             output.print(figures, BenchCommand.text(figures));
         }
         return 0;
     }
 
     private Map<String, Object> measure(ValidChains chain, Path data) throws IOException {
-        try (RunningOrderer orderer = new RunningOrderer(chain);
+        try (RunningOrderer orderer = new RunningOrderer(chain, chain.ordererData());
                 MeasuredPeer peer = new MeasuredPeer(chain, program.command(data), data)) {
             long height = orderer.height(ValidChains.FIRST);
             output.remark("grapevine: measuring " + (height - 2) + " blocks from " + chain.endpoint());
             peer.join(ValidChains.FIRST);
-            return ValidationSpeed.of(peer, height);
+            return ValidationSpeed.of(peer, 2, height);
+        }
+    }
+
+    /** One more block is endorsed than is measured: its commit shows that the peer has found the ordering node again. */
+    private Map<String, Object> endorseAndMeasure(ValidChains keys, Path data, long blocks) throws IOException {
+        LoadChaincode.Writes each = new LoadChaincode.Writes(writes, VALUE_BYTES, privately ? VALUE_BYTES : 0);
+        try (MeasuredPeer peer = new MeasuredPeer(keys, program.command(data), data);
+                EndorsedChains chain = new EndorsedChains(keys, peer, each)) {
+            peer.join(ValidChains.FIRST);
+            chain.deploy();
+            long deployed = chain.blocks();
+            int all = Math.toIntExact((blocks + 1) * ValidationSpeed.BLOCK_TRANSACTIONS);
+            ProcessLoad load = peer.load();
+            output.during(() -> "endorsing " + all + " transactions", () -> chain.endorse(all, CLIENTS));
+            Map<String, Object> figures = new LinkedHashMap<>();
+            figures.put("endorsing", ValidationSpeed.figures(load, all));
+            try (RunningOrderer orderer = chain.order()) {
+                figures.putAll(ValidationSpeed.of(peer, deployed + 1, chain.blocks()));
+            }
+            return figures;
         }
     }
 }

@@ -16,13 +16,11 @@ final class ValidationSpeed {
     private ValidationSpeed() {}
 
     /**
-     * Measures from the moment on when the peer has the definition of the chaincode.
-     *
-     * @param height blocks of the chain that it reads
+     * Measures from the moment when the peer is seen with {@code from} blocks, until it has {@code height}.
      */
-    static Map<String, Object> of(MeasuredPeer peer, long height) {
+    static Map<String, Object> of(MeasuredPeer peer, long from, long height) {
         long first = peer.blocks();
-        while (first < 2) {
+        while (first < from) {
             MeasuredPeer.pause(1);
             first = peer.blocks();
         }
@@ -51,7 +49,7 @@ final class ValidationSpeed {
         return figures;
     }
 
-    private static Map<String, Object> figures(ProcessLoad load, long transactions) {
+    static Map<String, Object> figures(ProcessLoad load, long transactions) {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("per_s", transactions / load.seconds());
         figures.put("cpu_ms_each", load.ownSeconds() * 1e3 / Math.max(1, transactions));

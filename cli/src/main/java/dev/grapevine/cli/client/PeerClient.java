@@ -26,6 +26,7 @@ import org.hyperledger.fabric.protos.peer.ChannelQueryResponse;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
 import org.hyperledger.fabric.protos.peer.JoinBySnapshotStatus;
 import org.hyperledger.fabric.protos.peer.Proposal;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 
@@ -123,26 +124,37 @@ public record PeerClient(Connection connection) {
      */
     ByteString query(String channel, String chaincode, String function, ByteString... arguments) {
         Response response = respond(channel, chaincode, function, arguments);
-        if (response.getStatus() != OK) {
-            throw new CommandFailure("the node refused: " + response.getMessage());
-        }
+        requireSuccess(response);
         return response.getPayload();
     }
 
+    static void requireSuccess(Response response) {
+        if (response.getStatus() != OK) {
+            throw new CommandFailure("the node refused: " + response.getMessage());
+        }
+    }
+
     Response respond(String channel, String chaincode, String function, ByteString... arguments) {
+        return send(proposal(channel, chaincode, function, arguments)).getResponse();
+    }
+
+    ProposalResponse send(Proposal proposal) {
+        ByteString bytes = proposal.toByteString();
+        SignedProposal signed = SignedProposal.newBuilder()
+                .setProposalBytes(bytes)
+                .setSignature(connection.identity().sign(bytes))
+                .build();
+        return connection.call(() -> EndorserGrpc.newBlockingStub(connection.channel())
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .processProposal(signed));
+    }
+
+    Proposal proposal(String channel, String chaincode, String function, ByteString... arguments) {
         ChaincodeInput input = ChaincodeInput.newBuilder()
                 .addArgs(ByteString.copyFromUtf8(function))
                 .addAllArgs(List.of(arguments))
                 .build();
-        ByteString proposal = proposal(channel, chaincode, input, Map.of()).toByteString();
-        SignedProposal signed = SignedProposal.newBuilder()
-                .setProposalBytes(proposal)
-                .setSignature(connection.identity().sign(proposal))
-                .build();
-        return connection.call(() -> EndorserGrpc.newBlockingStub(connection.channel())
-                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .processProposal(signed)
-                .getResponse());
+        return proposal(channel, chaincode, input, Map.of());
     }
 
     Proposal proposal(String channel, String chaincode, ChaincodeInput input, Map<String, ByteString> transientData) {

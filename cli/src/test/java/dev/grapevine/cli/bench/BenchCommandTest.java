@@ -35,11 +35,19 @@ class BenchCommandTest {
     }
 
     @Test
-    void aPeerOfItsOwnProcessCommitsAChainOfValidTransactions() {
-        assertThat(measured("bench", "validate", "--transactions", "1", "--json")
-                        .get("peak_mib")
-                        .asDouble())
-                .isPositive();
+    void aPeerOfItsOwnProcessEndorsesAndCommitsValidTransactionsWithPrivateWrites() {
+        JsonNode figures = measured("bench", "validate", "--private", "--writes", "0", "--transactions", "1", "--json");
+
+        assertThat(figures.at("/endorsing/per_s").asDouble()).isPositive();
+        assertThat(figures.get("peak_mib").asDouble()).isPositive();
+    }
+
+    @Test
+    void aChainThatThePeerEndorsesIsNotKept() {
+        CommandRun run = CommandRun.of("bench", "validate", "--endorse", "--dir", "chain");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("leave --dir out");
     }
 
     @Test
