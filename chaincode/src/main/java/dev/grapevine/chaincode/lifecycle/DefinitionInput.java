@@ -5,6 +5,7 @@ import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Verdict;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -61,8 +62,12 @@ final class DefinitionInput {
 
     private static void require(boolean good, String fault) {
         if (!good) {
-            throw new EndorsementException("error validating chaincode definition: " + fault);
+            throw fault(fault);
         }
+    }
+
+    private static EndorsementException fault(String text) {
+        return new EndorsementException("error validating chaincode definition: " + text);
     }
 
     private static Iterable<StaticCollectionConfig> collections(CollectionConfigPackage all) {
@@ -91,6 +96,11 @@ final class DefinitionInput {
                 collection.getMemberOrgsPolicy().hasSignaturePolicy(),
                 "collection member org policy is empty for collection '" + name + "'");
         var policy = collection.getMemberOrgsPolicy().getSignaturePolicy();
+        Verdict<?> compiled = dev.grapevine.crypto.policy.SignaturePolicy.compileUnbounded(policy);
+        if (!compiled.isAccepted()) {
+            throw fault("invalid member org policy for collection '" + name + "': "
+                    + compiled.rejection().detail());
+        }
         require(
                 isAnyOf(policy.getRule()),
                 place + "error in member org policy: signature policy is not an OR concatenation, NOutOf "
@@ -120,13 +130,12 @@ final class DefinitionInput {
             String name = earlier.getName();
             StaticCollectionConfig next = proposed.get(name);
             if (next == null) {
-                require(false, "existing collection [" + name + "] missing in the proposed collection configuration");
-            } else {
-                require(
-                        next.getBlockToLive() == earlier.getBlockToLive(),
-                        "the BlockToLive in an existing collection [" + name + "] modified. Existing value ["
-                                + Long.toUnsignedString(earlier.getBlockToLive()) + "]");
+                throw fault("existing collection [" + name + "] missing in the proposed collection configuration");
             }
+            require(
+                    next.getBlockToLive() == earlier.getBlockToLive(),
+                    "the BlockToLive in an existing collection [" + name + "] modified. Existing value ["
+                            + Long.toUnsignedString(earlier.getBlockToLive()) + "]");
         }
     }
 }

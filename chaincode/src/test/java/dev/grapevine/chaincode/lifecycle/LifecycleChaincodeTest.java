@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.OfflineEndorser;
 import dev.grapevine.chaincode.conversation.Protocol;
+import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.SignedData;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.Response;
+import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.junit.jupiter.api.Test;
 
 class LifecycleChaincodeTest implements Access {
@@ -44,6 +46,34 @@ class LifecycleChaincodeTest implements Access {
 
             assertThat(response.getMessage()).endsWith("failed ACL check: no writer of " + OfflineEndorser.CHANNEL);
         }
+    }
+
+    @Test
+    void aCollectionWhosePolicyNamesAPrincipalThatItLacksIsNotApproved() {
+        var definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
+                .setName("shop")
+                .setVersion("1")
+                .setSequence(1);
+        definition
+                .getCollectionsBuilder()
+                .addConfigBuilder()
+                .getStaticCollectionConfigBuilder()
+                .setName("prices")
+                .getMemberOrgsPolicyBuilder()
+                .getSignaturePolicyBuilder()
+                .getRuleBuilder()
+                .setSignedBy(0);
+
+        Answer answer = peer.propose(OfflineEndorser.proposal(
+                        "_lifecycle",
+                        ByteString.copyFromUtf8("ApproveChaincodeDefinitionForMyOrg"),
+                        definition.build().toByteString()))
+                .join();
+
+        assertThat(answer.endorsed()).isFalse();
+        assertThat(answer.response().getMessage())
+                .endsWith(
+                        "invalid member org policy for collection 'prices': a rule names principal 0, but there are 0");
     }
 
     /** The caller belongs to the channel "elsewhere" alone. */
