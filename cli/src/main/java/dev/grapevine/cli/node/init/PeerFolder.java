@@ -1,5 +1,7 @@
 package dev.grapevine.cli.node.init;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
@@ -36,7 +38,7 @@ final class PeerFolder {
         Listing.files(from).forEach(file -> put(name + "/" + file.getFileName(), Input.read(file)));
     }
 
-    /** Writes all files. Only the owner can enter the folder, since it has private keys. */
+    /** Writes all files into a new or empty folder, or none. Only the owner can enter the folder, since it has private keys. */
     void writeTo(Path folder) {
         try {
             PrivateFiles.createFolder(folder);
@@ -47,7 +49,22 @@ final class PeerFolder {
                 Files.write(file, entry.getValue().toByteArray());
             }
         } catch (IOException e) {
+            removeWritten(folder, e);
             throw new CommandFailure("cannot write into", folder, e);
+        }
+    }
+
+    /** A second attempt would refuse a folder that is not empty. */
+    private void removeWritten(Path folder, IOException failure) {
+        for (String name : files.keySet()) {
+            Path top = folder.resolve(Path.of(name).getName(0));
+            try {
+                if (Files.exists(top)) {
+                    MoreFiles.deleteRecursively(top, RecursiveDeleteOption.ALLOW_INSECURE);
+                }
+            } catch (IOException e) {
+                failure.addSuppressed(e);
+            }
         }
     }
 }

@@ -1,0 +1,24 @@
+package dev.grapevine.cli.node.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.CommandFailure;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PeerFolderTest {
+    @Test
+    void aWriteThatFailsLeavesNoFileBehind(@TempDir Path folder) {
+        PeerFolder files = new PeerFolder();
+        files.put("msp/keystore/key", ByteString.copyFromUtf8("secret"));
+        files.put("tls", ByteString.copyFromUtf8("a file in the place of a folder"));
+        files.put(PeerFolder.TLS_KEY, ByteString.copyFromUtf8("secret"));
+
+        assertThatThrownBy(() -> files.writeTo(folder)).isInstanceOf(CommandFailure.class);
+
+        assertThat(folder).isEmptyDirectory();
+    }
+}
