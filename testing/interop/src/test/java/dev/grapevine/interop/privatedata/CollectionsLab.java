@@ -122,20 +122,35 @@ final class CollectionsLab implements AutoCloseable {
     /** Has a Go peer endorse calls, and waits until it has committed them. */
     void call(GoPeer endorser, Stream<String[]> calls) {
         try (GatewayConnection connection = GatewayConnection.open(endorser, "User1")) {
-            List<SubmittedTransaction> submitted = new ArrayList<>();
-            for (String[] call : calls.toList()) {
-                submitted.add(endorse(
-                                connection.network(),
-                                endorser.organisation().mspId().name(),
-                                call)
-                        .submitAsync());
-            }
-            for (SubmittedTransaction transaction : submitted) {
+            for (SubmittedTransaction transaction : submit(connection, endorser, calls)) {
                 assertThat(transaction.getStatus().isSuccessful()).isTrue();
             }
         } catch (GatewayException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** Has a Go peer endorse calls, and kills that peer while the last of them wait for their block. */
+    void callAndKill(GoPeer endorser, Stream<String[]> calls) {
+        try (GatewayConnection connection = GatewayConnection.open(endorser, "User1")) {
+            submit(connection, endorser, calls);
+            endorser.kill();
+        } catch (GatewayException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static List<SubmittedTransaction> submit(
+            GatewayConnection connection, GoPeer endorser, Stream<String[]> calls) throws GatewayException {
+        List<SubmittedTransaction> submitted = new ArrayList<>();
+        for (String[] call : calls.toList()) {
+            submitted.add(endorse(
+                            connection.network(),
+                            endorser.organisation().mspId().name(),
+                            call)
+                    .submitAsync());
+        }
+        return submitted;
     }
 
     void write(GoPeer endorser, String collection, String... keys) {

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RemovalTest {
+    private static final int ROUNDS_BETWEEN_COMPARISONS = 30;
+
     @AutoClose
     private CollectionsLab lab;
 
@@ -94,28 +96,46 @@ class RemovalTest {
     void aMixedLoadWithKillsEndsEqual() {
         SplittableRandom random = new SplittableRandom(1);
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("privdata.seconds", 30));
-        for (int round = 0; System.nanoTime() - end < 0; round++) {
-            LabPeer victim = List.of(node, network.peer1()).get(round % 2);
+        int rounds = 0;
+        while (System.nanoTime() - end < 0) {
             GoPeer endorser = List.of(network.peer0(), network.peer0OfOrg2()).get(random.nextInt(2));
-            lab.call(endorser, Stream.generate(() -> call(random)).limit(20));
-            victim.kill();
-            lab.call(endorser, Stream.generate(() -> call(random)).limit(20));
+            LabPeer victim = List.of(node, endorser, network.peer1()).get(rounds++ % 3);
+            lab.call(endorser, calls(random));
+            if (victim.equals(endorser)) {
+                lab.callAndKill(endorser, calls(random));
+            } else {
+                victim.kill();
+                lab.call(endorser, calls(random));
+            }
             victim.start();
+            if (rounds % ROUNDS_BETWEEN_COMPARISONS == 0) {
+                compareAtRest();
+            }
         }
-        FabricNetwork.awaitHeight(SOON, network.peer0OfOrg2().height(), List.of(network.peer0()));
 
         Figures.note(
-                "sets after the mixed load",
-                Integer.toString(lab.awaitEqual(network.peer0()).size()));
+                "mixed load: kills, blocks, sets in the end",
+                "%d, %d, %d".formatted(rounds, node.height(), compareAtRest()));
         Await.until(
                 SOON,
                 "the gauge is at 0",
                 () -> node.metric("privdata_missing_oldest_seconds").orElse(1) == 0);
     }
 
-    private static String[] call(SplittableRandom random) {
-        String collection = random.nextBoolean() ? "both" : "quiet";
-        return new String[] {random.nextInt(10) == 0 ? "purge" : "hide", collection, "mixed" + random.nextInt(30), "1"};
+    /** Returns the number of sets that our node and a Go peer both have. The last write follows all that waited for a block. */
+    private int compareAtRest() {
+        lab.write(network.peer0(), "both", "last");
+        return lab.awaitEqual(network.peer0()).size();
+    }
+
+    private static Stream<String[]> calls(SplittableRandom random) {
+        return Stream.generate(() -> new String[] {
+                    random.nextInt(10) == 0 ? "purge" : "hide",
+                    List.of("both", "quiet", "short").get(random.nextInt(3)),
+                    "mixed" + random.nextInt(30),
+                    "1"
+                })
+                .limit(15);
     }
 
     @Test
