@@ -31,6 +31,7 @@ import org.hyperledger.fabric.protos.peer.QueryStateNext;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cases that no recording has: refusals of the peer itself, and chaincodes that want too much. After each test nothing is held any more. */
@@ -67,6 +68,7 @@ class EndorserTest {
     }
 
     @Test
+    @Tag("endorsement-4")
     void anExpiredCallerIsRefusedInFabricsWords() {
         peer.stranger = Optional.of(new Rejection("expired-certificate", "long ago"));
 
@@ -75,6 +77,7 @@ class EndorserTest {
     }
 
     @Test
+    @Tag("endorsement-8")
     void aDefinitionThatTheOrganisationHasNotApprovedIsNotRun() {
         peer.define("foreign", "escc");
 

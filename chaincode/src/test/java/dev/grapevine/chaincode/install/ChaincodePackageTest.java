@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,11 +87,13 @@ class ChaincodePackageTest {
     }
 
     @Test
+    @Tag("endorsement-35")
     void needsMetadataAndCode() throws IOException {
         refused(with("code.tar.gz", '0', "code").packed(), "metadata.json");
     }
 
     @Test
+    @Tag("endorsement-35")
     void needsALabelThatCanBeAFileName() throws IOException {
         refused(
                 with("metadata.json", '0', "{\"type\": \"ccaas\", \"label\": \"-x\"}")
@@ -100,11 +103,13 @@ class ChaincodePackageTest {
     }
 
     @Test
+    @Tag("endorsement-35")
     void holdsNoLinks() throws IOException {
         refused(with("metadata.json", '2', "").packed(), "no regular file");
     }
 
     @Test
+    @Tag("endorsement-35")
     void isRefusedWhenItUnpacksToMoreThanAnyPackage() throws IOException {
         byte[] header = new byte[512];
         put(header, 0, "code.tar.gz");
@@ -138,6 +143,7 @@ class ChaincodePackageTest {
     }
 
     @Test
+    @Tag("endorsement-34")
     void itsAddressMayBeATemplateAndNeedsNoTimeout() throws IOException {
         ServiceAddress address = address("./connection.json", "{\"address\": \"{{.peername}}-basic:9999\"}");
 

@@ -25,6 +25,7 @@ import org.hyperledger.fabric.protos.peer.Response;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,6 +119,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-41")
     void deployDoesWhatIsLeftAndSaysWhoElseHasToApprove() {
         String first = succeed(org1.run("deploy", "-n", "steps", "--address=localhost:" + port, EITHER));
         assertThat(first)
@@ -161,6 +163,8 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-8")
+    @Tag("endorsement-41")
     void aChaincodeIsInvokableOnceItIsInstalledAfterTheCommit() throws Exception {
         try (ScriptedChaincode late = new ScriptedChaincode(network.deploy("late", port), port)) {
             assertThat(refusal(strict.propose("late", "get", "key")))
@@ -177,6 +181,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-10")
     void aNewVersionHasToBeInitialisedAgainAndANewPolicyHasNot() throws Exception {
         try (ScriptedChaincode first = new ScriptedChaincode(network.deploy("boot", port, "--init-required"), port)) {
             assertThat(fail(org1.run("invoke", "-n", "boot", "put", "a", "1"))).contains("must call as init first");
@@ -192,6 +197,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-6")
     void aCallerWhoIsNoWriterReadsTheChainAndInvokesNothing() {
         assertThat(fail(org1.runAs(strict.files(), "query", "-n", "shop", "get", "apple")))
                 .contains("with policy [/Channel/Application/Writers]");
@@ -200,6 +206,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-4")
     void anOldProposalIsRefusedOnlyWhereThatIsConfigured() {
         Instant old = Instant.now().minus(Duration.ofMinutes(16));
 
@@ -210,6 +217,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-24")
     void nothingIsEndorsedWhenPrivateDataReachesTooFewPeers() throws Exception {
         Path collections = Files.writeString(folder.resolve("collections.json"), """
                 [{"name": "few", "policy": "OR('Org1MSP.member', 'Org2MSP.member')", "requiredPeerCount": 1, "maxPeerCount": 2},
@@ -226,6 +234,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-30")
     void aChaincodeThatHangsDelaysNoBlockAndIsNamed() throws Exception {
         try (ScriptedChaincode slow = new ScriptedChaincode(network.deploy("slow", port), port)) {
             org1.deploy("slow", port, "--install-on=" + strict.address);
@@ -247,6 +256,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-44")
     void aChaincodeThatHangsLeavesPlacesForOthersUpToThePeersLimit() throws Exception {
         int share = ChaincodeNetwork.ORG2_CONCURRENCY * 4 / 5;
         List<CompletableFuture<ProposalResponse>> calls = new ArrayList<>();
@@ -270,6 +280,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-31")
     void aChaincodeThatDiesOrTalksNonsenseFailsItsTransactionsAndIsConnectedAgain() throws Exception {
         String id = network.deploy("frail", port);
         CompletableFuture<ProposalResponse> lost;
@@ -301,6 +312,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-32")
     void aChaincodeUnderAnotherIdIsNamedToClientsAndOperators() throws Exception {
         try (ScriptedChaincode liar = new ScriptedChaincode("other:1234", port)) {
             String fault =
@@ -316,6 +328,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-33")
     void tlsWorksOneSidedAndMutualAndItsFaultsAreNamed() throws Exception {
         Path own = org1.files().resolve("tls");
         Path foreign = org2.files().resolve("tls");
@@ -362,6 +375,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-35")
     void aPackageWithoutAUsableAddressIsRefusedAndLeavesNoFile() throws IOException {
         assertThat(fail(org1.run("deploy", "-n", "broken", "--address=nowhere")))
                 .contains("the address in connection.json is 'nowhere', not host:port");
@@ -374,6 +388,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("endorsement-45")
     void aRestartedPeerHasItsPackagesApprovalsAndAnnouncements() {
         JsonNode before = strict.run("list", "--json").json().path("installed");
 

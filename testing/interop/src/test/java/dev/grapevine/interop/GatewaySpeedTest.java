@@ -12,6 +12,7 @@ import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GatewayConnection;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.interop.lab.PeerCost;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.Test;
 /**
  * The same calls through our node's gateway and through that of a Go peer of the same organisation, in turns. Both run the chaincode,
  * unless {@code -Dinterop.forward=true} leaves that to other peers.
- * Each turn takes {@code -Dinterop.turn}, five seconds for each kind of call where that is not given.
+ * Each turn takes {@code -Dinterop.turn}, five seconds for each kind of call where that is not given. Before, our node
+ * is kept busy for {@code -Dinterop.warm}.
  */
 @FabricScenario
 class GatewaySpeedTest {
@@ -44,13 +46,16 @@ class GatewaySpeedTest {
             FabricNetwork.awaitHeight(SOON, height + 1, network.org1());
 
             Map<LabPeer, Pace> paces = new LinkedHashMap<>();
-            paces.put(node, new Pace(CHAINCODE));
-            paces.put(network.peer1(), new Pace(CHAINCODE));
-            // A turn that does not count, in which the virtual machines compile: that of the clients, and that of our
-            // node.
-            paces.keySet().forEach(peer -> measure(peer, new Pace(CHAINCODE), WARM_UP));
+            paces.put(node, pace(node));
+            paces.put(network.peer1(), pace(network.peer1()));
+            try (GatewayConnection connection = GatewayConnection.open(node, "User1")) {
+                pace(node).warmUp(connection.network(), WARM_UP, TOGETHER);
+            }
             for (int turn = 0; turn < TURNS; turn++) {
-                paces.forEach((peer, pace) -> measure(peer, pace, TURN));
+                paces.forEach((peer, pace) -> {
+                    FabricNetwork.awaitHeight(SOON, node.height(), network.goPeers());
+                    measure(peer, pace, TURN);
+                });
             }
             paces.forEach((peer, pace) -> pace.lines()
                     .forEach(line -> Figures.note((peer == node ? "our" : "a Go peer's") + " gateway", line)));
@@ -63,6 +68,10 @@ class GatewaySpeedTest {
         return Boolean.getBoolean("interop.forward")
                 ? List.of(network.peer0(), network.peer0OfOrg2())
                 : List.of(network.peer0(), network.peer0OfOrg2(), network.peer1(), node);
+    }
+
+    private static Pace pace(LabPeer peer) {
+        return new Pace(CHAINCODE, () -> PeerCost.processorOf(peer));
     }
 
     private static void measure(LabPeer peer, Pace pace, Duration time) {

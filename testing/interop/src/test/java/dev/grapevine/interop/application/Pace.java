@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.client.CommitException;
 import org.hyperledger.fabric.client.Contract;
@@ -33,14 +34,26 @@ public final class Pace {
         long make() throws GatewayException, CommitException;
     }
 
+    /** Shared, so that no two transactions write the same key. */
+    private static final AtomicLong NEXT = new AtomicLong();
+
     private final String chaincode;
-    private final AtomicLong next = new AtomicLong();
+    private final Supplier<Duration> processor;
     private final AtomicLong failures = new AtomicLong();
     private final Map<Kind, List<Long>> nanoseconds = new EnumMap<>(Kind.class);
     private final Map<Kind, Duration> spent = new EnumMap<>(Kind.class);
+    private final Map<Kind, Duration> used = new EnumMap<>(Kind.class);
 
-    public Pace(String chaincode) {
+    /** @param processor the processor time that the gateway's process has used so far */
+    public Pace(String chaincode, Supplier<Duration> processor) {
         this.chaincode = chaincode;
+        this.processor = processor;
+    }
+
+    /** Makes as many calls as it can, so that virtual machines compile their code. */
+    public void warmUp(Network channel, Duration time, int clients) {
+        Contract contract = channel.getContract(chaincode);
+        run(Kind.SUBMIT, clients, time, () -> evaluate(contract) + submit(contract));
     }
 
     /** Spends {@code time} on each kind of call. */
@@ -61,7 +74,7 @@ public final class Pace {
 
     private Transaction endorsed(Contract contract) throws GatewayException {
         return contract.newProposal("put")
-                .addArguments("pace-" + next.incrementAndGet(), "value")
+                .addArguments("pace-" + NEXT.incrementAndGet(), "value")
                 .build()
                 .endorse();
     }
@@ -87,6 +100,7 @@ public final class Pace {
 
     private void run(Kind kind, int clients, Duration time, Call call) {
         ExecutorService threads = Executors.newFixedThreadPool(clients);
+        Duration before = processor.get();
         long begun = System.nanoTime();
         long end = begun + time.toNanos();
         List<Long> all = nanoseconds.computeIfAbsent(kind, none -> new ArrayList<>());
@@ -95,6 +109,7 @@ public final class Pace {
                 .toList()
                 .forEach(done -> all.addAll(done.join()));
         spent.merge(kind, Duration.ofNanos(System.nanoTime() - begun), Duration::plus);
+        used.merge(kind, processor.get().minus(before), Duration::plus);
         threads.shutdown();
     }
 
@@ -124,11 +139,12 @@ public final class Pace {
     }
 
     private String line(Kind kind, List<Long> sorted) {
-        return "%s p50 %.1f ms, p99 %.1f ms, %.0f/s"
+        return "%s p50 %.1f ms, p99 %.1f ms, %.0f/s, %.2f ms of the peer's processor"
                 .formatted(
                         kind.name().toLowerCase(Locale.ROOT).replace('_', ' '),
                         sorted.get(sorted.size() / 2) / 1e6,
                         sorted.get(sorted.size() * 99 / 100) / 1e6,
-                        sorted.size() * 1000.0 / spent.get(kind).toMillis());
+                        sorted.size() * 1000.0 / spent.get(kind).toMillis(),
+                        used.get(kind).toMillis() / (double) sorted.size());
     }
 }

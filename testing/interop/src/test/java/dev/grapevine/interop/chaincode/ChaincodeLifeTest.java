@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The life of a chaincode that only our node runs, by Fabric's own commands and through Go peers. */
@@ -37,6 +38,10 @@ class ChaincodeLifeTest {
     private Path collections;
 
     @Test
+    @Tag("endorsement-37")
+    @Tag("endorsement-39")
+    @Tag("endorsement-42")
+    @Tag("endorsement-43")
     void fromInstallationToTransactionsOfOtherGateways() throws Exception {
         try (FabricNetwork started = FabricNetwork.start("chaincode-life");
                 ShimProcesses shims = new ShimProcesses(started)) {

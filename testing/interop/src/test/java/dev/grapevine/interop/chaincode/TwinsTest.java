@@ -40,6 +40,7 @@ import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Transaction;
 import org.hyperledger.fabric.protos.peer.TransactionAction;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -59,6 +60,8 @@ class TwinsTest {
     private List<LabPeer> peers;
 
     @Test
+    @Tag("endorsement-2")
+    @Tag("endorsement-15")
     void equalPayloadsValidTransactionsAndEqualCommitHashes() throws Exception {
         assumeTrue(ShimProcesses.samples().isPresent(), ShimProcesses.MISSING);
         try (FabricNetwork started = FabricNetwork.start("twins");

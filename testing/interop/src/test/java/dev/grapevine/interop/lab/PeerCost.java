@@ -17,10 +17,14 @@ public record PeerCost(Duration processor, long bytes, long messages) {
     public static PeerCost of(LabPeer peer) {
         long messages = (long) (peer.nodeMetric("gossip_comm_messages_sent").orElse(0)
                 + peer.nodeMetric("gossip_comm_messages_received").orElse(0));
-        Duration processor = ProcessHandle.of(peer.pid())
+        return new PeerCost(processorOf(peer), bytes(peer.pid()), messages);
+    }
+
+    /** The processor time alone, which the peer need not be asked for. */
+    public static Duration processorOf(LabPeer peer) {
+        return ProcessHandle.of(peer.pid())
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElseThrow(() -> new IllegalStateException(peer + " has ended"));
-        return new PeerCost(processor, bytes(peer.pid()), messages);
     }
 
     private static long bytes(long pid) {
