@@ -17,7 +17,7 @@ public interface SigningIdentity extends PayloadSigner {
 
     PkiId pkiId();
 
-    /** Signs what this peer will have to verify in a block. An implementation may spare that check. */
+    /** As {@link #sign}; may remember the signature, so that validation need not verify it when it comes back in a block. */
     default ByteString endorse(ByteString payload) {
         return sign(payload);
     }

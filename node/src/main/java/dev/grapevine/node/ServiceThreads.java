@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a limited number of tasks at once, each on the thread that was busy last; further tasks wait in order. A fixed pool of Java takes its
- * threads in turn: one client would keep all of them alive, and meet each with a cold cache.
+ * Runs a limited number of tasks at once; further tasks wait in order. A task goes to the most recently idle thread, as an unfair {@link
+ * SynchronousQueue} hands it over. A fixed thread pool takes its threads in turn: one client would keep all of them alive, and meet each with a
+ * cold cache.
  */
 final class ServiceThreads extends AbstractExecutorService {
     private final int limit;
@@ -36,10 +37,9 @@ final class ServiceThreads extends AbstractExecutorService {
         }
         try {
             threads.execute(() -> work(task));
-        } catch (RejectedExecutionException shutDown) {
-            // Tasks may have queued up behind this one since it was admitted.
-            work(next());
-            throw shutDown;
+        } catch (RuntimeException | Error noThread) {
+            leave();
+            throw noThread;
         }
     }
 
@@ -56,24 +56,40 @@ final class ServiceThreads extends AbstractExecutorService {
         return true;
     }
 
-    private void work(@Nullable Runnable first) {
-        for (Runnable task = first; task != null; task = next()) {
-            try {
-                task.run();
-            } catch (Throwable failure) {
-                Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), failure);
+    private void work(Runnable first) {
+        Runnable task = first;
+        try {
+            while (task != null) {
+                run(task);
+                task = next();
             }
-            // A cancelled task leaves its thread interrupted, which must not end the next task.
-            boolean unused = Thread.interrupted();
+        } finally {
+            if (task != null) {
+                leave();
+            }
         }
+    }
+
+    private static void run(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable failure) {
+            Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), failure);
+        }
+        // A cancelled task leaves its thread interrupted, which must not end the next task.
+        boolean unused = Thread.interrupted();
     }
 
     /** The task that takes the place of one that has ended; null if the place is free now. */
     private synchronized @Nullable Runnable next() {
         if (waiting.isEmpty()) {
-            running--;
+            leave();
         }
         return waiting.poll();
+    }
+
+    private synchronized void leave() {
+        running--;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,6 +63,23 @@ class ServiceThreadsTest {
 
         assertThat(seen).containsExactly(0, 1, 2);
         assertThatThrownBy(() -> threads.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
+    }
+
+    @Test
+    void aThreadThatCannotBeMadeCostsNoPlace() throws InterruptedException {
+        AtomicBoolean shortage = new AtomicBoolean(true);
+        ServiceThreads threads = new ServiceThreads(1, Duration.ofSeconds(1), task -> {
+            if (shortage.getAndSet(false)) {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            return new Thread(task);
+        });
+
+        assertThatThrownBy(() -> threads.execute(() -> seen.add(1))).isInstanceOf(OutOfMemoryError.class);
+        threads.execute(() -> seen.add(2));
+
+        finish(threads);
+        assertThat(seen).containsExactly(2);
     }
 
     @Test

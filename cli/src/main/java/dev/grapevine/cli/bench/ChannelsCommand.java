@@ -33,7 +33,9 @@ final class ChannelsCommand implements Callable<Integer> {
     private static final int BLOCK_TRANSACTIONS = 20;
 
     private static final int VALUE_BYTES = 100_000;
-    private static final int MAX_PRIVATE_MEBIBYTES = 90;
+    /** A Grapevine peer keeps 64 MiB of one endorser for blocks to come. */
+    private static final int MAX_PRIVATE_MEBIBYTES = 60;
+    /** Few proposals at once, since a peer limits the memory of one chaincode's transactions. */
     private static final int CLIENTS = 4;
 
     @Mixin
@@ -119,6 +121,7 @@ final class ChannelsCommand implements Callable<Integer> {
             figures.put("peak_handles", awaitBlocks(peer, all));
             figures.put("peak_mib", busy.peakMebibytes());
             figures.put("busy_s", busy.seconds());
+            peer.requireValid(orderer.height(ValidChains.FIRST) - 1);
             peer.restart();
             ProcessLoad restarted = peer.load();
             awaitBlocks(peer, all);

@@ -7,7 +7,6 @@ import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.EndorserClient;
 import dev.grapevine.cli.client.LifecycleClient;
-import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;
@@ -38,23 +37,23 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
  * The ordering node runs only when asked for, so that the peer gets all blocks at once, and endorsing and committing are measured apart.
  */
 final class EndorsedChains implements AutoCloseable {
-    private final ValidChains keys;
+    private final ValidChains network;
     private final MeasuredPeer peer;
-    private final SigningIdentity second;
+    private final SigningIdentity secondEndorser;
     private final BlockSigner signer;
     private final Map<ChannelId, List<Block>> chains = new LinkedHashMap<>();
     private final LoadChaincode chaincode;
-    private final WorkFolder orderers = WorkFolder.of(null);
 
-    /** @param keys only their genesis blocks count; the peer has joined all these channels */
-    EndorsedChains(ValidChains keys, MeasuredPeer peer, LoadChaincode.Writes writes) throws IOException {
-        this.keys = keys;
+    /** @param network has the keys and the genesis blocks, in a temporary folder; the peer has joined all its channels */
+    EndorsedChains(ValidChains network, MeasuredPeer peer, LoadChaincode.Writes writes) throws IOException {
+        this.network = network;
         this.peer = peer;
-        this.second = keys.identity(2);
-        this.signer = new BlockSigner(keys.orderer());
+        this.secondEndorser = network.identity(2);
+        this.signer = new BlockSigner(network.orderer());
+        network.channels()
+                .forEach(channel ->
+                        chains.put(channel, new ArrayList<>(List.of(Input.block(network.genesis(channel))))));
         this.chaincode = new LoadChaincode(writes, Ports.free());
-        keys.channels()
-                .forEach(channel -> chains.put(channel, new ArrayList<>(List.of(Input.block(keys.genesis(channel))))));
     }
 
     /** Installs the chaincode, and has it approved and committed in every channel. */
@@ -103,7 +102,7 @@ final class EndorsedChains implements AutoCloseable {
     private ByteString transaction(
             Connection client, ChannelId channel, String invoked, String function, ByteString... arguments) {
         return new EndorserClient(client, channel.name())
-                .transaction(second, invoked, function, arguments)
+                .transaction(secondEndorser, invoked, function, arguments)
                 .toByteString();
     }
 
@@ -146,17 +145,15 @@ final class EndorsedChains implements AutoCloseable {
 
     /** Starts an ordering node that has all blocks so far. */
     RunningOrderer order() throws IOException {
-        Path folder = Files.createTempDirectory(orderers.path(), "orderer");
+        Path folder = Files.createTempDirectory(network.folder(), "orderer");
         for (Map.Entry<ChannelId, List<Block>> chain : chains.entrySet()) {
             DevelopmentOrderer.store(folder, chain.getKey(), chain.getValue().iterator());
         }
-        return new RunningOrderer(keys, folder);
+        return new RunningOrderer(network, folder);
     }
 
     @Override
     public void close() {
-        try (orderers) {
-            chaincode.close();
-        }
+        chaincode.close();
     }
 }

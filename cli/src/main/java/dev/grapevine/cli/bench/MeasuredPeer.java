@@ -97,14 +97,17 @@ final class MeasuredPeer implements AutoCloseable {
                 "localhost:" + port, chain.user(user), new TlsFiles(own.resolve("tls/ca.crt"), null, null));
     }
 
-    /** Whether it has found all transactions of a block valid. */
-    boolean hasValidated(long block) {
+    /** Fails unless the peer has found all transactions of a block in the first channel valid. */
+    void requireValid(long block) {
         try (Connection connection = connect("Admin")) {
             ByteString codes = new PeerClient(connection)
                     .block(ValidChains.FIRST.name(), block)
                     .getMetadata()
                     .getMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE);
-            return codes.equals(ByteString.copyFrom(new byte[codes.size()]));
+            if (!codes.equals(ByteString.copyFrom(new byte[codes.size()]))) {
+                throw new CommandFailure(
+                        "the peer has not found the last transactions valid, so its figures mean nothing");
+            }
         }
     }
 

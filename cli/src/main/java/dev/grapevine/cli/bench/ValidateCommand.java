@@ -28,7 +28,12 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class ValidateCommand implements Callable<Integer> {
     private static final int VALUE_BYTES = 200;
+    /** Enough proposals at once to keep the peer busy. */
     private static final int CLIENTS = 32;
+    /** A Grapevine peer still knows so many of its endorsements when they come back, as it does under a steady load. */
+    private static final int ENDORSED = 16_000;
+    /** A Grapevine peer keeps no more sets that wait for their block, and this process holds all transactions in memory. */
+    private static final int MAX_ENDORSED = 60_000;
 
     @Mixin
     private Output output;
@@ -36,8 +41,9 @@ final class ValidateCommand implements Callable<Integer> {
     @Option(
             names = "--transactions",
             paramLabel = "N",
-            description = "How many transactions, rounded up to blocks of " + ValidationSpeed.BLOCK_TRANSACTIONS
-                    + " (200000; 40000 if the peer endorses them). Each takes 5 KB of the disk, twice.")
+            description =
+                    "How many transactions, rounded up to blocks of " + ValidationSpeed.BLOCK_TRANSACTIONS
+                            + " (200000; 16000 if the peer endorses them, and at most 60000). Each takes 5 KB of the disk, twice.")
     private @Nullable Integer transactions;
 
     @Option(
@@ -65,9 +71,12 @@ final class ValidateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         boolean byPeer = endorse || privately;
-        long wanted = transactions != null ? transactions : byPeer ? 40_000 : 200_000;
+        long wanted = transactions != null ? transactions : byPeer ? ENDORSED : 200_000;
         if (wanted < 1 || writes < 0) {
             throw new WrongUsage("--transactions must be at least 1, and --writes not negative");
+        }
+        if (byPeer && wanted > MAX_ENDORSED) {
+            throw new WrongUsage("the peer endorses at most " + MAX_ENDORSED + " transactions; lower --transactions");
         }
         long blocks = (wanted + ValidationSpeed.BLOCK_TRANSACTIONS - 1) / ValidationSpeed.BLOCK_TRANSACTIONS;
         try (WorkFolder folder = program.folder(byPeer);
@@ -98,10 +107,10 @@ final class ValidateCommand implements Callable<Integer> {
     }
 
     /** One more block is endorsed than is measured: its commit shows that the peer has found the ordering node again. */
-    private Map<String, Object> endorseAndMeasure(ValidChains keys, Path data, long blocks) throws IOException {
+    private Map<String, Object> endorseAndMeasure(ValidChains network, Path data, long blocks) throws IOException {
         LoadChaincode.Writes each = new LoadChaincode.Writes(writes, VALUE_BYTES, privately ? VALUE_BYTES : 0);
-        try (MeasuredPeer peer = new MeasuredPeer(keys, program.command(data), data);
-                EndorsedChains chain = new EndorsedChains(keys, peer, each)) {
+        try (MeasuredPeer peer = new MeasuredPeer(network, program.command(data), data);
+                EndorsedChains chain = new EndorsedChains(network, peer, each)) {
             peer.join(ValidChains.FIRST);
             chain.deploy();
             long deployed = chain.blocks();

@@ -1,6 +1,5 @@
 package dev.grapevine.cli.bench;
 
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.simulation.bench.ProcessLoad;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,9 +42,7 @@ final class ValidationSpeed {
         figures.put("peak_mib", load.peakMebibytes());
         figures.putAll(beginnings);
         figures.put("other_cpu_s", load.otherSeconds());
-        if (!peer.hasValidated(height - 1)) {
-            throw new CommandFailure("the peer has not found the last transactions valid, so its figures mean nothing");
-        }
+        peer.requireValid(height - 1);
         return figures;
     }
 

@@ -14,6 +14,8 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
 import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -103,7 +105,7 @@ public final class GrpcTransport implements Transport {
                 .handshakeTimeout(settings.connectionTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
         admission.guard(builder, threads.server());
-        new CallThreads(services).install(builder);
+        builder.directExecutor().callExecutor(new ExecutorOfCall(services));
         if (tls != null && clientTrust != null) {
             builder.sslContext(TlsContexts.server(tls, clientTrust, admission.rareClients()));
         }
@@ -235,6 +237,14 @@ public final class GrpcTransport implements Transport {
     @Override
     public ByteString tlsCertificateHash() {
         return tls == null ? ByteString.EMPTY : tls.server().hash();
+    }
+
+    /** Where a call is served. */
+    private record ExecutorOfCall(Executor services) implements ServerCallExecutorSupplier {
+        @Override
+        public <Q, A> Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+            return GossipMethods.SERVICE.equals(call.getMethodDescriptor().getServiceName()) ? Runnable::run : services;
+        }
     }
 
     /** Told on one of Netty's threads; what matters is only whether an answer came. */

@@ -27,8 +27,8 @@ public final class Identity {
     private final Certificate certificate;
     private final Rules rules;
     private final PayloadVerifier verifier;
-    /** Stands for this identity among the known signatures: another MSP may have the same certificate, and another hash. */
-    private final ByteString signer;
+    /** Digest of certificate and hash family, for the known signatures: two MSPs may share a certificate and differ in the family. */
+    private final ByteString signerDigest;
 
     private Rules.@Nullable Judged validity;
 
@@ -40,7 +40,7 @@ public final class Identity {
         this.certificate = certificate;
         this.rules = rules;
         this.verifier = msp.verifier(certificate);
-        this.signer = Sha256.of(
+        this.signerDigest = Sha256.of(
                 certificate.der(),
                 ByteString.copyFromUtf8(msp.hashFamily().map(Enum::name).orElse("")));
     }
@@ -129,7 +129,7 @@ public final class Identity {
 
     /** Whether the signature over the message is of this identity's key; asks nothing else. */
     public boolean verify(ByteString signature, ByteString message) {
-        return msp.knownSignatures().contains(signer, signature, message) || verifier.verify(signature, message);
+        return msp.knownSignatures().contains(signerDigest, signature, message) || verifier.verify(signature, message);
     }
 
     /** As {@link #verify}, for a signature that will come again: the next check of a good one costs only a hash. */
@@ -143,7 +143,7 @@ public final class Identity {
 
     /** Takes a signature for good without a check. */
     void remember(ByteString signature, ByteString message) {
-        msp.knownSignatures().add(signer, signature, message);
+        msp.knownSignatures().add(signerDigest, signature, message);
     }
 
     /** Why this identity is not what the principal demands; empty if it is. */

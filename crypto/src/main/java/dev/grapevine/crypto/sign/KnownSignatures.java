@@ -23,7 +23,7 @@ public final class KnownSignatures {
     /**
      * Notes a signature that is known to be good.
      *
-     * @param signer a SHA-256 digest of all that decides about a signature: the key, and the hash over which it signs
+     * @param signer a SHA-256 digest of all that decides about a signature: the certificate, and the hash family
      */
     public void add(ByteString signer, ByteString signature, ByteString message) {
         digests.put(signature.hashCode(), digest(signer, signature, message));

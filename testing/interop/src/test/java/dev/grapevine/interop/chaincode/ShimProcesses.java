@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,9 +111,19 @@ final class ShimProcesses implements AutoCloseable {
         return start(command, variables, port);
     }
 
+    /** Whether the Java shim at a port says that it has lost a transaction, as it may when one id reaches it twice in quick succession. */
+    boolean hasLost(int port, String transactionId) throws IOException {
+        try (Stream<String> lines = Files.lines(log(port), StandardCharsets.ISO_8859_1)) {
+            return lines.anyMatch(line -> line.contains("Task map missing entry") && line.contains(transactionId));
+        }
+    }
+
+    private Path log(int port) {
+        return logs.resolve("chaincode-" + port + ".log");
+    }
+
     private NodeProcess start(List<String> command, Map<String, String> variables, int port) {
-        NodeProcess process =
-                new NodeProcess("chaincode at " + port, command, variables, logs.resolve("chaincode-" + port + ".log"));
+        NodeProcess process = new NodeProcess("chaincode at " + port, command, variables, log(port));
         started.add(process);
         process.start();
         Await.until(PATIENCE, process.name() + " listens", () -> listens(process, port));

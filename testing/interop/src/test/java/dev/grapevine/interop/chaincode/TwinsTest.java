@@ -29,6 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
@@ -56,7 +57,9 @@ class TwinsTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final List<String> TWINS = List.of("java", "node");
 
+    private final AtomicInteger lostByShim = new AtomicInteger();
     private FabricNetwork network;
+    private ShimProcesses shims;
     private List<LabPeer> peers;
 
     @Test
@@ -65,8 +68,9 @@ class TwinsTest {
     void equalPayloadsValidTransactionsAndEqualCommitHashes() throws Exception {
         assumeTrue(ShimProcesses.samples().isPresent(), ShimProcesses.MISSING);
         try (FabricNetwork started = FabricNetwork.start("twins");
-                ShimProcesses shims = new ShimProcesses(started)) {
+                ShimProcesses contracts = new ShimProcesses(started)) {
             network = started;
+            shims = contracts;
             network.peer1().stop();
             peers = List.of(network.joinGrapevine(), network.peer0());
             shims.java(List.of(javaTwin()), JAVA_PORT, deploy("java", JAVA_PORT), Map.of());
@@ -85,7 +89,8 @@ class TwinsTest {
                     .isNotEmpty()
                     .isEqualTo(ClaimedVerdict.of(peers.get(1).block(height - 1)).commitHash());
             Figures.note(
-                    "twins: " + OPERATIONS + " operations in " + height + " blocks",
+                    "twins: " + OPERATIONS + " operations in " + height + " blocks, " + lostByShim
+                            + " lost by the Java shim",
                     Duration.ofNanos(System.nanoTime() - begun));
         }
     }
@@ -179,12 +184,17 @@ class TwinsTest {
     }
 
     /** Has both peers endorse a program and commit it; gives what the contract has read. */
-    private static String transact(
-            SigningIdentity user, Connection ours, Connection theirs, String twin, String program) throws IOException {
+    private String transact(SigningIdentity user, Connection ours, Connection theirs, String twin, String program)
+            throws IOException {
         GatewayClient gateway = new GatewayClient(ours, FabricNetwork.CHANNEL);
         GatewayClient.Proposed proposed = gateway.propose(GatewayClient.Call.of(twin, List.of("run", program)));
         ProposalResponse own = EndorserGrpc.newBlockingStub(ours.channel()).processProposal(proposed.signed());
         ProposalResponse other = EndorserGrpc.newBlockingStub(theirs.channel()).processProposal(proposed.signed());
+        if (!own.getResponse().equals(other.getResponse()) && shims.hasLost(JAVA_PORT, proposed.id())) {
+            lostByShim.incrementAndGet();
+            return transact(user, ours, theirs, twin, program);
+        }
+
         assertThat(own.getResponse()).as(program).isEqualTo(other.getResponse());
         assertThat(own.getResponse().getStatus())
                 .as(own.getResponse().getMessage())
