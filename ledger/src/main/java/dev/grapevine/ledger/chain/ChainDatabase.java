@@ -24,6 +24,8 @@ abstract class ChainDatabase implements AutoCloseable {
     private static final int MARGIN = 16 << 20;
 
     private static final int TRIAL_BYTES = 1 << 20;
+    /** Such a batch goes into tables before its writer gives up its permit: many channels could write faster than the background threads. */
+    private static final int LARGE_BATCH_BYTES = 16 << 20;
 
     private final ChannelId channel;
     private final Path folder;
@@ -208,6 +210,9 @@ abstract class ChainDatabase implements AutoCloseable {
                     WriteOptions unsynced = new WriteOptions()) {
                 change.put(open, batch);
                 open.db().write(unsynced, batch);
+                if (batch.getDataSize() >= LARGE_BATCH_BYTES) {
+                    open.flush();
+                }
             } finally {
                 writers.release();
             }
@@ -240,12 +245,15 @@ abstract class ChainDatabase implements AutoCloseable {
     final void sync(long height) {
         syncLog();
         mark.write(height);
-        run(RocksTables::share);
+        run(RocksTables::shareFiles);
     }
 
     /** As {@link #sync()}, for what is no block. From any thread. */
     final void syncLog() {
-        run(open -> open.db().flushWal(true));
+        run(open -> {
+            open.db().flushWal(true);
+            open.shareMemory();
+        });
     }
 
     LedgerException damaged(String what, @Nullable Throwable cause) {

@@ -199,7 +199,7 @@ final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
     }
 
     /** Keeps as many tables open as there are handles for, now that there are more databases, or fewer. */
-    private void shareFiles() throws RocksDBException {
+    void shareFiles() throws RocksDBException {
         int share = FileHandles.ofProcess().tablesOfEach();
         if (share != openTables) {
             db.setDBOptions(MutableDBOptions.builder()
@@ -209,9 +209,8 @@ final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
         }
     }
 
-    /** Takes no more than its share of what all databases have together, as it is now. */
-    void share() throws RocksDBException {
-        shareFiles();
+    /** Counts its memtables towards the limit of all databases. From any thread. */
+    void shareMemory() throws RocksDBException {
         memory.unwritten().note(this, db.getAggregatedLongProperty("rocksdb.cur-size-active-mem-table"));
     }
 

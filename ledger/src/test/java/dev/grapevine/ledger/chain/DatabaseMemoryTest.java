@@ -2,11 +2,17 @@ package dev.grapevine.ledger.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.ChannelId;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DatabaseMemoryTest {
+    private static final int MIB = 1 << 20;
+
     private final DatabaseMemory.Unwritten unwritten = new DatabaseMemory.Unwritten(100);
     private final List<String> written = new ArrayList<>();
     private final DatabaseMemory.Database idle = () -> written.add("idle");
@@ -25,6 +31,43 @@ class DatabaseMemoryTest {
         assertThat(written).containsExactly("idle");
         unwritten.note(busy, 110);
         assertThat(written).containsExactly("idle", "busy");
+    }
+
+    @Test
+    void aLargeBatchIsNotKeptInMemory(@TempDir Path folder) {
+        try (ChainStore chain = ChainStore.open(new ChannelId("large"), folder)) {
+            put(chain, 20 * MIB);
+
+            assertThat(inMemory(chain, "rocksdb.cur-size-all-mem-tables")).isLessThan(MIB);
+        }
+    }
+
+    @Test
+    void whatIsWrittenWithoutABlockCountsTowardsTheLimitOfAllChannels(@TempDir Path folder) {
+        List<ChainStore> chains = IntStream.range(0, 10)
+                .mapToObj(number -> ChainStore.open(new ChannelId("c" + number), folder.resolve("c" + number)))
+                .toList();
+        try {
+            for (ChainStore chain : chains) {
+                put(chain, 15 * MIB);
+                chain.syncLog();
+            }
+
+            assertThat(chains.stream()
+                            .mapToLong(chain -> inMemory(chain, "rocksdb.cur-size-active-mem-table"))
+                            .sum())
+                    .isLessThan(130 * MIB);
+        } finally {
+            chains.forEach(ChainStore::close);
+        }
+    }
+
+    private static void put(ChainStore chain, int bytes) {
+        chain.write((open, batch) -> batch.put(open.of(Table.TRANSIENT), new byte[1], new byte[bytes]));
+    }
+
+    private static long inMemory(ChainStore chain, String property) {
+        return chain.use(open -> open.db().getAggregatedLongProperty(property));
     }
 
     @Test
