@@ -296,6 +296,8 @@
             <!-- Tests pass null on purpose, and fill their fields before each test. -->
             <id>default-compile</id>
             <configuration>
+              <!-- A link to something that is gone would otherwise stop only a release. -->
+              <compilerArgs combine.children="append"><arg>-Xdoclint:reference/private</arg></compilerArgs>
               <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.uber.nullaway</groupId>
