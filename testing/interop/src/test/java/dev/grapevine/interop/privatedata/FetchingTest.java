@@ -4,6 +4,8 @@ import static dev.grapevine.interop.privatedata.CollectionsLab.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.interop.lab.Await;
+import dev.grapevine.interop.lab.ChannelAdministration;
+import dev.grapevine.interop.lab.ConfigEdits;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FetchingTest {
+    private static final int BLOCKS = 100;
+
     @AutoClose
     private CollectionsLab lab;
 
@@ -154,32 +158,46 @@ class FetchingTest {
     @Test
     @Order(6)
     void setsThatNobodyHasHoldUpGoPeersAndNotOurNode() throws GatewayException {
-        int blocks = Integer.getInteger("privdata.lost", 2);
+        long before = network.peer0().height();
+        new ChannelAdministration(network).change(ConfigEdits.batchCount(1));
+        // Our node reads from the ordering service itself, so that it does not depend on a Go leader that stands still.
+        node.stop();
+        node.start(Map.of("CORE_PEER_GOSSIP_USELEADERELECTION", "false", "CORE_PEER_GOSSIP_ORGLEADER", "true"));
+        FabricNetwork.awaitHeight(SOON, before + 1, List.of(node, network.peer0(), network.peer0OfOrg2()));
+        FabricNetwork.awaitMembers(SOON, 3, List.of(node, network.peer0OfOrg2()));
         try (GatewayConnection connection = GatewayConnection.open(network.peer0(), "User1")) {
-            List<Transaction> lost = IntStream.range(0, blocks)
-                    .mapToObj(key -> CollectionsLab.endorse(
-                            connection.network(), "Org2MSP", "hide", "lonely", "lost" + key, "1"))
-                    .toList();
+            commit(endorse(connection, "short"));
+            Figures.note(BLOCKS + " blocks with a set that was pushed, our node", commit(endorse(connection, "short")));
+            List<Transaction> lost = endorse(connection, "lonely");
+            long height = node.height();
+            FabricNetwork.awaitHeight(SOON, height, network.goPeers());
             network.peer0OfOrg2().kill();
-            // Our node reads from the ordering service itself, so that it does not depend on a Go leader that stands
-            // still.
-            node.stop();
-            node.start(Map.of("CORE_PEER_GOSSIP_USELEADERELECTION", "false", "CORE_PEER_GOSSIP_ORGLEADER", "true"));
-            long height = network.peer0().height();
-            FabricNetwork.awaitHeight(SOON, height, List.of(node));
             long start = System.nanoTime();
-            for (Transaction transaction : lost) {
-                transaction.submitAsync();
-                FabricNetwork.awaitHeight(SOON, ++height, List.of(node));
-            }
-            Figures.note(
-                    blocks + " blocks with a set that nobody has, ordering included, our node",
-                    Duration.ofNanos(System.nanoTime() - start));
 
-            assertThat(network.peer0().height()).isLessThan(height);
-            assertThat(lab.missing()).isEqualTo(blocks);
-            FabricNetwork.awaitHeight(SOON.multipliedBy(blocks), height, List.of(network.peer0()));
-            Figures.note("the same, a Go peer", Duration.ofNanos(System.nanoTime() - start));
+            Figures.note(BLOCKS + " blocks with a set that nobody has, our node", commit(lost));
+
+            assertThat(network.peer0().height()).isLessThan(height + BLOCKS);
+            assertThat(lab.missing()).isEqualTo(BLOCKS);
+            FabricNetwork.awaitHeight(SOON.multipliedBy(2), height + 2, List.of(network.peer0()));
+            Figures.note("the first two of them, a Go peer", Duration.ofNanos(System.nanoTime() - start));
         }
+    }
+
+    private static List<Transaction> endorse(GatewayConnection connection, String collection) {
+        return IntStream.range(0, BLOCKS)
+                .mapToObj(key ->
+                        CollectionsLab.endorse(connection.network(), "Org2MSP", "hide", collection, "key" + key, "1"))
+                .toList();
+    }
+
+    /** The time from the first submission until our node has a block for each transaction. */
+    private Duration commit(List<Transaction> transactions) throws GatewayException {
+        long height = node.height() + transactions.size();
+        long start = System.nanoTime();
+        for (Transaction transaction : transactions) {
+            transaction.submitAsync();
+        }
+        FabricNetwork.awaitHeight(SOON, height, List.of(node));
+        return Duration.ofNanos(System.nanoTime() - start);
     }
 }
