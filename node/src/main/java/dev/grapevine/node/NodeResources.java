@@ -1,5 +1,6 @@
 package dev.grapevine.node;
 
+import dev.grapevine.comm.grpc.CallThreads;
 import dev.grapevine.comm.grpc.Libraries;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.time.WorkerQueue;
@@ -23,7 +24,7 @@ public final class NodeResources implements AutoCloseable {
     private final MemoryWatch memory;
     private final NettyThreads network;
     private final ThreadPoolExecutor workers;
-    private final ExecutorService services;
+    private final ServiceThreads services;
     private final ProcessMemory heap = new ProcessMemory(Runtime.getRuntime().maxMemory());
 
     private NodeResources(MemoryWatch memory, NettyThreads network, int workerThreads) {
@@ -92,6 +93,11 @@ public final class NodeResources implements AutoCloseable {
     /** Where clients are answered and ledgers opened; its tasks may wait for the disk. */
     public ExecutorService services() {
         return services;
+    }
+
+    /** Where a server's calls are served. */
+    public CallThreads callThreads() {
+        return new CallThreads(services, services::hasRoom);
     }
 
     /**

@@ -43,12 +43,17 @@ final class ServiceThreads extends AbstractExecutorService {
         }
     }
 
+    /** Whether a task would begin at once. */
+    synchronized boolean hasRoom() {
+        return running < limit;
+    }
+
     /** False if the task has to wait. */
     private synchronized boolean admit(Runnable task) {
         if (isShutdown()) {
             throw new RejectedExecutionException("the node's resources are closed");
         }
-        if (running == limit) {
+        if (!hasRoom()) {
             waiting.add(task);
             return false;
         }

@@ -14,8 +14,6 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
 import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -28,7 +26,6 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -89,10 +86,9 @@ public final class GrpcTransport implements Transport {
 
     /**
      * Sets what gossip needs on the node's server: TLS, keepalive, message size, flow control, no compression, and its admission.
-     * Calls of gossip are taken on Netty's threads, because all they do there is to hand a frame to the loop; those of other
-     * services on {@code services}. The caller sets address and threads.
+     * Calls of gossip are taken on Netty's threads, because all they do there is to hand a frame to the loop. The caller sets address and threads.
      */
-    public void configure(NettyServerBuilder builder, Executor services, Admission admission) {
+    public void configure(NettyServerBuilder builder, CallThreads calls, Admission admission) {
         TransportConfig settings = config.transport();
         // Compression is off as in Fabric: a small compressed message could unfold to any size.
         builder.withChildOption(ChannelOption.ALLOCATOR, Buffers.ALL)
@@ -105,7 +101,7 @@ public final class GrpcTransport implements Transport {
                 .handshakeTimeout(settings.connectionTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
         admission.guard(builder, threads.server());
-        builder.directExecutor().callExecutor(new ExecutorOfCall(services));
+        builder.directExecutor().callExecutor(calls);
         if (tls != null && clientTrust != null) {
             builder.sslContext(TlsContexts.server(tls, clientTrust, admission.rareClients()));
         }
@@ -237,14 +233,6 @@ public final class GrpcTransport implements Transport {
     @Override
     public ByteString tlsCertificateHash() {
         return tls == null ? ByteString.EMPTY : tls.server().hash();
-    }
-
-    /** Where a call is served. */
-    private record ExecutorOfCall(Executor services) implements ServerCallExecutorSupplier {
-        @Override
-        public <Q, A> Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
-            return GossipMethods.SERVICE.equals(call.getMethodDescriptor().getServiceName()) ? Runnable::run : services;
-        }
     }
 
     /** Told on one of Netty's threads; what matters is only whether an answer came. */

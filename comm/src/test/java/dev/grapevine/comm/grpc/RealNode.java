@@ -64,7 +64,9 @@ final class RealNode implements AutoCloseable {
                 .addService(transport.service());
         transport.configure(
                 builder,
-                other -> failures.add(new AssertionError("gossip needs no thread of the services for clients")),
+                new CallThreads(
+                        other -> failures.add(new AssertionError("gossip needs no thread of the services for clients")),
+                        () -> true),
                 new Admission(limits, (from, why) -> cutOff.add(why.reason())));
         try {
             server = builder.build().start();

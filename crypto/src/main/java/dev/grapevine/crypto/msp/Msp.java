@@ -40,6 +40,9 @@ public final class Msp {
     private final MspId id;
     private final Authorities authorities;
     private final Authorities tls;
+    /** Made once, since a gateway asks for them at each call to another node. */
+    private final List<ByteString> tlsAuthorityPems;
+
     private final Rules rules;
     private final Optional<HashFamily> hashes;
     private final IdentifierHash identifiers;
@@ -53,6 +56,9 @@ public final class Msp {
         identifiers = IdentifierHash.named(config.getCryptoConfig().getIdentityIdentifierHashFunction());
         authorities = Authorities.of(config, version, identifiers);
         tls = Authorities.ofTls(config, authorities);
+        tlsAuthorityPems = Stream.concat(tls.roots().stream(), tls.intermediates().stream())
+                .map(Certificate::pem)
+                .toList();
         rules = Rules.of(config, version, authorities);
     }
 
@@ -147,8 +153,7 @@ public final class Msp {
 
     /** PEM certificates of all authorities that may certify the organisation's TLS servers: roots, then intermediates. */
     public List<ByteString> tlsAuthorityPems() {
-        return Stream.concat(tlsRootPems().stream(), tlsIntermediatePems().stream())
-                .toList();
+        return tlsAuthorityPems;
     }
 
     /** The hash over which members sign; empty if the configuration names an unknown one. */

@@ -44,7 +44,7 @@ public final class GossipServer {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(resources.network().group())
                 .workerEventLoopGroup(resources.network().group());
-        transport.configure(builder, resources.services(), admission);
+        transport.configure(builder, resources.callThreads(), admission);
         builder.addService(transport.service());
         builder.addServices(services);
         try {

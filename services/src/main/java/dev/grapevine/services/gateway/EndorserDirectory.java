@@ -1,18 +1,45 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.VisiblePeers;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
-/** Finds the peers of a channel that can be asked to run chaincodes. */
-record EndorserDirectory(VisiblePeers peers, LocalEndorser own, RecentFailures failures) {
+/** Finds the peers of a channel that can be asked to run chaincodes. Safe from any thread. */
+final class EndorserDirectory {
+    /** What gossip knows is seconds old anyway. Asking its loop for every call costs two thread switches, and a pass over all peers. */
+    private static final Duration MEMORY = Duration.ofMillis(100);
+
+    private record Seen(List<VisiblePeer> peers, Instant time) {
+        boolean isFreshAt(Instant now) {
+            return now.isAfter(time) && now.isBefore(time.plus(MEMORY));
+        }
+    }
+
+    private final VisiblePeers peers;
+    private final LocalEndorser own;
+    private final RecentFailures failures;
+    private final Clock clock;
+    private final Map<ChannelId, Seen> seen = new ConcurrentHashMap<>();
+
+    EndorserDirectory(VisiblePeers peers, LocalEndorser own, RecentFailures failures, Clock clock) {
+        this.peers = peers;
+        this.own = own;
+        this.failures = failures;
+        this.clock = clock;
+    }
 
     /**
      * The endorsers in the order in which they are to be asked: this peer, then the highest, but last the peers that have just failed.
@@ -20,7 +47,18 @@ record EndorserDirectory(VisiblePeers peers, LocalEndorser own, RecentFailures f
      * @param executor goes on with the endorsers, which the loop must not
      */
     CompletableFuture<List<VisiblePeer>> of(ServedChannel channel, Executor executor) {
-        return peers.inChannel(channel.id()).thenApplyAsync(visible -> sort(visible, channel), executor);
+        Instant now = clock.instant();
+        Seen last = seen.get(channel.id());
+        if (last != null && last.isFreshAt(now)) {
+            return CompletableFuture.completedFuture(sort(last.peers(), channel));
+        }
+        return peers.inChannel(channel.id())
+                .thenApplyAsync(
+                        visible -> {
+                            seen.put(channel.id(), new Seen(visible, now));
+                            return sort(visible, channel);
+                        },
+                        executor);
     }
 
     private List<VisiblePeer> sort(List<VisiblePeer> visible, ServedChannel channel) {

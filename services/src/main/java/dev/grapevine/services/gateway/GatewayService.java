@@ -34,7 +34,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         ProposalGate gate = new ProposalGate(ports.channels());
         LocalEndorser own = LocalEndorser.of(ports.endorser(), ports.address(), timeouts.endorsement());
         ProposalCalls proposals = new ProposalCalls(calls, own, timeouts.endorsement(), ports.executor());
-        EndorserDirectory directory = new EndorserDirectory(ports.peers(), own, failures);
+        EndorserDirectory directory = new EndorserDirectory(ports.peers(), own, failures, ports.clock());
         this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());
         PlanCache plans = new PlanCache(ports.planner(), ports.clock());
         this.endorsing = new Endorsements(gate, directory, plans, proposals, own.node(), ports.executor());

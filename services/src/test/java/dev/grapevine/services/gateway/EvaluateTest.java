@@ -17,6 +17,7 @@ import io.grpc.Status;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
@@ -64,6 +65,19 @@ class EvaluateTest {
         assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("higher");
         assertThat(evaluate(proposal("kvstore"), "Org2MSP").getPayload().toStringUtf8())
                 .isEqualTo("other");
+    }
+
+    @Test
+    void looksForNewPeersTenTimesASecond() throws Exception {
+        gateway.endorser(ORG1, 10, () -> success("old", ""));
+        evaluate(proposal("kvstore"));
+        gateway.endorser(ORG1, 20, () -> success("new", ""));
+
+        gateway.now = Instant.EPOCH.plusMillis(99);
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("old");
+
+        gateway.now = Instant.EPOCH.plusMillis(100);
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("new");
     }
 
     @Test

@@ -23,9 +23,9 @@ import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +60,8 @@ final class TestGateway implements AutoCloseable {
     volatile GatewayPorts.Planner plans =
             (channel, peers, interest) -> Verdict.rejected("no-plan", "the test has made none");
 
+    volatile Instant now = Instant.EPOCH;
+
     private final NodeResources resources = NodeResources.create(1, 1);
     private final Connections connections = new Connections(
             resources.network(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
@@ -84,7 +86,7 @@ final class TestGateway implements AutoCloseable {
                                 ScriptedPeer.ENDORSER),
                         "self:7051",
                         resources.services(),
-                        Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)),
+                        ((InstantSource) () -> now).withZone(ZoneOffset.UTC)),
                 new GatewayTimeouts(PATIENCE, PATIENCE),
                 List.of()));
     }

@@ -1,0 +1,38 @@
+package dev.grapevine.comm.grpc;
+
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallExecutorSupplier;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides where a call is served: gossip on Netty's threads, other services on their own.
+ *
+ * <p>The start of a unary call only asks for the request. It stays on Netty's thread, which spares two thread switches, unless all threads
+ * of the services are busy: then flow control has to hold the request back, since a request that waits for a thread is not limited otherwise.
+ *
+ * @param hasRoom whether {@code services} would begin a task at once
+ */
+public record CallThreads(Executor services, BooleanSupplier hasRoom) implements ServerCallExecutorSupplier {
+    @Override
+    public <Q, A> Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+        MethodDescriptor<Q, A> method = call.getMethodDescriptor();
+        if (GossipMethods.SERVICE.equals(method.getServiceName())) {
+            return Runnable::run;
+        }
+        if (method.getType() != MethodDescriptor.MethodType.UNARY || !hasRoom.getAsBoolean()) {
+            return services;
+        }
+        AtomicBoolean started = new AtomicBoolean();
+        return task -> {
+            if (started.getAndSet(true)) {
+                services.execute(task);
+            } else {
+                task.run();
+            }
+        };
+    }
+}
