@@ -12,6 +12,8 @@ final class ValidationSpeed {
     /** So many transactions from the first on are reported apart: a virtual machine is slow at first. */
     private static final List<Integer> BEGINNINGS = List.of(20_000, 50_000);
 
+    private static final int NEAR_BLOCKS = 20;
+
     private ValidationSpeed() {}
 
     /**
@@ -28,7 +30,9 @@ final class ValidationSpeed {
         Map<String, Object> beginnings = new LinkedHashMap<>();
         long now = first;
         while (now < height) {
-            MeasuredPeer.pause(1);
+            // Each look costs both processes, so looks are rare where no figure depends on the moment.
+            boolean isFarFromFigures = beginnings.size() == BEGINNINGS.size() && height - now > NEAR_BLOCKS;
+            MeasuredPeer.pause(isFarFromFigures ? 10 : 1);
             now = peer.blocks();
             for (int beginning : BEGINNINGS) {
                 long done = (now - first) * BLOCK_TRANSACTIONS;
