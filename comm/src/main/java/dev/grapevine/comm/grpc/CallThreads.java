@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
  * Decides where a call is served: gossip on Netty's threads, other services on their own.
  *
  * <p>The start of a unary call only asks for the request. It stays on Netty's thread, which spares two thread switches, unless all threads
- * of the services are busy: then flow control has to hold the request back, since a request that waits for a thread is not limited otherwise.
+ * of the services are busy: then the request is not asked for yet, and flow control keeps it off the heap.
  *
  * @param hasRoom whether {@code services} would begin a task at once
  */

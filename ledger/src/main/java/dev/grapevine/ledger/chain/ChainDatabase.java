@@ -211,7 +211,7 @@ abstract class ChainDatabase implements AutoCloseable {
                 change.put(open, batch);
                 open.db().write(unsynced, batch);
                 if (batch.getDataSize() >= LARGE_BATCH_BYTES) {
-                    open.flush();
+                    open.writeTables(true);
                 }
             } finally {
                 writers.release();

@@ -175,6 +175,8 @@ public final class RocksStateStore implements StateStore {
     private void work(ValidatedBlock block) {
         List<Expiry> over = expiring(block.number());
         Set<ByteString> users = newMetadataUsers(block.updates());
+        // Before the write, after which a snapshot may show the keys at any moment. A chaincode too many does no harm.
+        withMetadata.addAll(users);
         chain.write(block.block(), folder == null, block.transactionIds(), (open, batch) -> {
             StateBatch changes = new StateBatch(open, batch);
             changes.add(block);
@@ -186,7 +188,6 @@ public final class RocksStateStore implements StateStore {
             }
             companion.add(open, batch, block);
         });
-        withMetadata.addAll(users);
         savepoint = new Savepoint(block.number() + 1, block.commitHash());
     }
 

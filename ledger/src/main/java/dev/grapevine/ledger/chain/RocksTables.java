@@ -217,14 +217,21 @@ final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
     @Override
     public void writeTables() {
         closing.lock();
-        try (FlushOptions later = new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
+        try {
             if (!closed) {
-                db.flush(later, List.copyOf(tables.values()));
+                writeTables(false);
             }
-        } catch (RocksDBException e) {
-            LOG.warn("the database in {} cannot write tables: {}", db.getName(), e.getMessage());
         } finally {
             closing.unlock();
+        }
+    }
+
+    /** Frees the memory of the memtables. A failure is only logged: what they hold has been written, and the next sync judges the disk. */
+    void writeTables(boolean wait) {
+        try (FlushOptions flush = new FlushOptions().setWaitForFlush(wait).setAllowWriteStall(true)) {
+            db.flush(flush, List.copyOf(tables.values()));
+        } catch (RocksDBException e) {
+            LOG.warn("the database in {} cannot write tables: {}", db.getName(), e.getMessage());
         }
     }
 

@@ -24,7 +24,7 @@ final class EndorserDirectory {
 
     private record Seen(List<VisiblePeer> peers, Instant time) {
         boolean isFreshAt(Instant now) {
-            return now.isAfter(time) && now.isBefore(time.plus(MEMORY));
+            return !now.isBefore(time) && now.isBefore(time.plus(MEMORY));
         }
     }
 
@@ -55,6 +55,7 @@ final class EndorserDirectory {
         return peers.inChannel(channel.id())
                 .thenApplyAsync(
                         visible -> {
+                            seen.values().removeIf(old -> !old.isFreshAt(now));
                             seen.put(channel.id(), new Seen(visible, now));
                             return sort(visible, channel);
                         },

@@ -71,12 +71,13 @@ class EvaluateTest {
     void looksForNewPeersTenTimesASecond() throws Exception {
         gateway.endorser(ORG1, 10, () -> success("old", ""));
         evaluate(proposal("kvstore"));
+        Instant looked = gateway.now;
         gateway.endorser(ORG1, 20, () -> success("new", ""));
 
-        gateway.now = Instant.EPOCH.plusMillis(99);
+        gateway.now = looked.plusMillis(99);
         assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("old");
 
-        gateway.now = Instant.EPOCH.plusMillis(100);
+        gateway.now = looked.plusMillis(100);
         assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("new");
     }
 

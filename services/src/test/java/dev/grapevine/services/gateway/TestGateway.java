@@ -106,6 +106,8 @@ final class TestGateway implements AutoCloseable {
      * @return its name, as the gateway tells clients of it
      */
     String endorser(MspId organisation, long height, Supplier<ProposalResponse> answer) throws IOException {
+        // The gateway looks for new peers only after a moment.
+        now = now.plusMillis(100);
         AtomicReference<String> name = new AtomicReference<>();
         Loopback server = new Loopback(new EndorserGrpc.EndorserImplBase() {
             @Override
