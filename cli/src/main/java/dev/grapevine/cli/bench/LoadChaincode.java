@@ -32,7 +32,7 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
     private static final int OK = 200;
 
     /**
-     * What each transaction writes.
+     * The writes of each transaction.
      *
      * @param keys public keys, with values of {@code valueBytes}
      * @param privateBytes of the one value in the collection; 0 for none

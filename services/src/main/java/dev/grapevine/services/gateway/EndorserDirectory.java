@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
 
 /** Finds the peers of a channel that can be asked to run chaincodes. Safe from any thread. */
 final class EndorserDirectory {
-    /** What gossip knows is seconds old anyway. Asking its loop for every call costs two thread switches, and a pass over all peers. */
+    /** The heights of peers are seconds old anyway, and each look at the loop costs two thread switches and a pass over all peers. */
     private static final Duration MEMORY = Duration.ofMillis(100);
 
     private record Seen(List<VisiblePeer> peers, Instant time) {
