@@ -1,5 +1,8 @@
 package dev.grapevine.cli.bench;
 
+import dev.grapevine.cli.client.BlockClient;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.NodeResources;
@@ -13,12 +16,16 @@ import java.util.Optional;
 
 /** The development orderer in this process, serving the chains of a benchmark over TLS. */
 final class RunningOrderer implements AutoCloseable {
+    private static final int WARM_UP_BLOCKS = 500;
+
+    private final ValidChains chains;
     private final NodeResources resources = NodeResources.create();
     private final DevelopmentOrderer orderer;
     private final OrdererServer server;
 
     /** @param folder has the blocks; {@code chains} has the keys and the address */
     RunningOrderer(ValidChains chains, Path folder) throws IOException {
+        this.chains = chains;
         try {
             orderer = DevelopmentOrderer.open(folder, chains.orderer(), SignatureProvider.fastest());
             Path tls = chains.material().orderer().resolve("tls");
@@ -28,6 +35,20 @@ final class RunningOrderer implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             resources.close();
             throw e;
+        }
+    }
+
+    /**
+     * Serves the first blocks of a chain once, to this process. The ordering node shares the processors with the peer that is measured, and
+     * would otherwise compile its code during the peer's first seconds.
+     */
+    void warmUp(ChannelId channel) {
+        TlsFiles tls = new TlsFiles(chains.material().orderer().resolve("tls/ca.crt"), null, null);
+        try (Connection connection = Connection.open(chains.endpoint().toString(), chains.user("Admin"), tls)) {
+            BlockClient client = BlockClient.ofOrderer(connection);
+            for (long number = 0; number < Math.min(height(channel), WARM_UP_BLOCKS); number++) {
+                client.block(channel.name(), number);
+            }
         }
     }
 

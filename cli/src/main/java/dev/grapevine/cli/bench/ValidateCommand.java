@@ -100,6 +100,7 @@ final class ValidateCommand implements Callable<Integer> {
         try (RunningOrderer orderer = new RunningOrderer(chain, chain.ordererData());
                 MeasuredPeer peer = new MeasuredPeer(chain, program.command(data), data)) {
             long height = orderer.height(ValidChains.FIRST);
+            orderer.warmUp(ValidChains.FIRST);
             output.remark("grapevine: measuring " + (height - 2) + " blocks from " + chain.endpoint());
             peer.join(ValidChains.FIRST);
             return ValidationSpeed.of(peer, 2, height);

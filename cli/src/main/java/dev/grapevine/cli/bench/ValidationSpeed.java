@@ -12,7 +12,7 @@ final class ValidationSpeed {
     /** So many transactions from the first on are reported apart: a virtual machine is slow at first. */
     private static final List<Integer> BEGINNINGS = List.of(20_000, 50_000);
 
-    private static final int NEAR_BLOCKS = 20;
+    private static final int NEAR_BLOCKS = 10;
 
     private ValidationSpeed() {}
 
@@ -31,8 +31,10 @@ final class ValidationSpeed {
         long now = first;
         while (now < height) {
             // Each look costs both processes, so looks are rare where no figure depends on the moment.
-            boolean isFarFromFigures = beginnings.size() == BEGINNINGS.size() && height - now > NEAR_BLOCKS;
-            MeasuredPeer.pause(isFarFromFigures ? 10 : 1);
+            long nextFigure = beginnings.size() < BEGINNINGS.size()
+                    ? Math.min(height, first + BEGINNINGS.get(beginnings.size()) / BLOCK_TRANSACTIONS)
+                    : height;
+            MeasuredPeer.pause(nextFigure - now > NEAR_BLOCKS ? 10 : 1);
             now = peer.blocks();
             for (int beginning : BEGINNINGS) {
                 long done = (now - first) * BLOCK_TRANSACTIONS;

@@ -19,6 +19,7 @@ public final class BouncyCastle extends Provider {
         put("KeyFactory.Ed25519", CLASSES + "edec.KeyFactorySpi$Ed25519");
 
         put("Signature.Ed25519", CLASSES + "edec.SignatureSpi$Ed25519");
+        put("Signature.NONEwithECDSA", CLASSES + "ec.SignatureSpi$ecDSAnone");
         put("Signature.SHA256withECDDSA", CLASSES + "ec.SignatureSpi$ecDetDSA256");
         put("Signature.SHA3-256withECDSA", CLASSES + "ec.SignatureSpi$ecDSASha3_256");
         put("Signature.SHA3-256withECDDSA", CLASSES + "ec.SignatureSpi$ecDetDSASha3_256");

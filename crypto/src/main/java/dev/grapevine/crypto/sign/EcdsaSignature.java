@@ -10,6 +10,9 @@ import java.util.Optional;
  * nobody can turn a signature into another.
  */
 public record EcdsaSignature(BigInteger r, BigInteger s) {
+    /** A tag and a length of one byte, for the sequence and for each number: no signature has less. */
+    private static final int SHORT_HEADERS_BYTES = 6;
+
     /**
      * Reads the DER form as strictly and as leniently as Fabric does: minimal lengths and integers, both positive; what
      * follows the two numbers, or the sequence, is ignored. Empty if it is anything else.
@@ -38,6 +41,15 @@ public record EcdsaSignature(BigInteger r, BigInteger s) {
     /** The canonical DER form. */
     public ByteString toDer() {
         return DerCursor.value(DerCursor.SEQUENCE, integer(r).concat(integer(s)));
+    }
+
+    /** The canonical form, given the bytes that this signature was parsed from: nearly always those bytes, unless something follows the numbers. */
+    ByteString toDer(ByteString parsed) {
+        return parsed.size() == SHORT_HEADERS_BYTES + sizeOf(r) + sizeOf(s) ? parsed : toDer();
+    }
+
+    private static int sizeOf(BigInteger number) {
+        return number.bitLength() / Byte.SIZE + 1;
     }
 
     private static ByteString integer(BigInteger number) {

@@ -24,18 +24,18 @@ public final class SignatureProvider {
     private static final class Bouncy {
         static final Provider PROVIDER = BouncyCastle.PROVIDER;
         static final Algorithm ED25519 = new Algorithm("Ed25519", PROVIDER);
-        static final Algorithm SHA3_ECDSA = new Algorithm("SHA3-256withECDSA", PROVIDER);
+        static final Verification SHA3_ECDSA = Verification.of(new Algorithm("SHA3-256withECDSA", PROVIDER));
         static final SignatureProvider ALL = new SignatureProvider(PROVIDER, "SHA256withECDDSA");
     }
 
     private final Provider provider;
-    private final Algorithm verification;
+    private final Verification verification;
     private final Algorithm signing;
     private final KnownSignatures known = new KnownSignatures();
 
     private SignatureProvider(Provider provider, String signing) {
         this.provider = provider;
-        this.verification = new Algorithm("SHA256withECDSA", provider);
+        this.verification = Verification.ofEcdsaWithSha256(provider);
         this.signing = new Algorithm(signing, provider);
     }
 
@@ -94,7 +94,7 @@ public final class SignatureProvider {
         try {
             if (ProviderKeys.isEdwards(key)) {
                 PublicKey own = ProviderKeys.of(key, Bouncy.PROVIDER);
-                return (signature, payload) -> EcdsaVerifier.verify(Bouncy.ED25519, own, signature, payload);
+                return (signature, payload) -> Verification.of(Bouncy.ED25519).isGood(own, signature, payload);
             }
             Optional<BigInteger> order = ProviderKeys.order(key);
             if (order.isEmpty()) {
@@ -159,28 +159,13 @@ public final class SignatureProvider {
     }
 
     /** Checks ECDSA signatures of one key, which was read once. */
-    private record EcdsaVerifier(Algorithm algorithm, PublicKey key, BigInteger order) implements PayloadVerifier {
+    private record EcdsaVerifier(Verification verification, PublicKey key, BigInteger order) implements PayloadVerifier {
         @Override
         public boolean verify(ByteString signature, ByteString payload) {
             Optional<EcdsaSignature> parsed = EcdsaSignature.parse(signature);
-            if (parsed.isEmpty() || !parsed.get().isLowS(order)) {
-                return false;
-            }
-            return verify(algorithm, key, parsed.get().toDer(), payload);
-        }
-
-        static boolean verify(Algorithm algorithm, PublicKey key, ByteString signature, ByteString payload) {
-            Signature engine = algorithm.engine();
-            try {
-                engine.initVerify(key);
-                for (ByteBuffer part : payload.asReadOnlyByteBufferList()) {
-                    engine.update(part);
-                }
-                return engine.verify(signature.toByteArray());
-            } catch (GeneralSecurityException e) {
-                // A signature that a provider cannot make sense of (an s beyond the order, say) is none of this key.
-                return false;
-            }
+            return parsed.isPresent()
+                    && parsed.get().isLowS(order)
+                    && verification.isGood(key, parsed.get().toDer(signature), payload);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.grapevine.crypto.sign;
 
+import net.jqwik.api.constraints.IntRange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -61,6 +62,15 @@ class EcdsaSignatureTest {
     void refusesOtherForms(String hex) {
         String even = hex.length() % 2 == 0 ? hex : hex + "0";
         assertThat(EcdsaSignature.parse(Hex.parse(even))).isEmpty();
+    }
+
+    @Property(tries = 300)
+    void theCanonicalFormIsTheSameWhateverFollowedTheNumbers(
+            @ForAll @IntRange(max = 600) int rBits, @ForAll @IntRange(max = 600) int sBits, @ForAll @IntRange(max = 3) int trailing) {
+        EcdsaSignature signature = new EcdsaSignature(BigInteger.ONE.shiftLeft(rBits), BigInteger.ONE.shiftLeft(sBits));
+        ByteString received = signature.toDer().concat(ByteString.copyFrom(new byte[trailing]));
+
+        assertThat(signature.toDer(received)).isEqualTo(signature.toDer());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.grapevine.crypto.sign;
 
+import java.security.Provider;
+import dev.grapevine.proto.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -58,6 +60,19 @@ class SignatureProviderTest {
                 .isFalse();
         assertThat(verifier.verify(ByteString.EMPTY, MESSAGE)).isFalse();
         assertThat(verifier.verify(signature, ByteString.EMPTY)).isFalse();
+    }
+
+    @Test
+    void aProviderThatTakesNoDigestsReadsThePayload() throws Exception {
+        Provider withoutDigests = new BouncyCastleProvider();
+        withoutDigests.remove("Signature.NONEwithECDSA");
+        KeyPair pair = ec("P-256");
+        ByteString signature = provider.signer(pair.getPrivate(), HashFamily.SHA2).sign(MESSAGE);
+
+        PayloadVerifier verifier = SignatureProvider.of(withoutDigests).verifier(pair.getPublic(), HashFamily.SHA2);
+
+        assertThat(verifier.verify(signature, MESSAGE)).isTrue();
+        assertThat(verifier.verify(signature, Sha256.of(MESSAGE))).isFalse();
     }
 
     @Test

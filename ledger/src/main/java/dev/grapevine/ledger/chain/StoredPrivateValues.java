@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.chain;
 
+import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -89,7 +90,7 @@ record StoredPrivateValues(PrivateTables tables, Supplier<RocksStateStore> state
 
     /** The readable keys of a collection, in the order of their bytes. */
     final class Scan implements PrivateCursor {
-        private final Comparator<ByteString> order = ByteString.unsignedLexicographicalComparator();
+        private final Comparator<ByteString> order = KeyOrder.BYTES;
         private final NavigableSet<ByteString> keys = new TreeSet<>(order);
         private final Space collection;
         private final ByteString end;

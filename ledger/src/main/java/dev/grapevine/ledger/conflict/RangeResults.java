@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.conflict;
 
+import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.RangeQuery;
@@ -8,7 +9,6 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.ledger.update.Updates;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The present results of a range query, key by key: the state with the block's changes so far laid over it. */
 final class RangeResults implements ReadSequence, AutoCloseable {
-    private static final Comparator<ByteString> BYTES = ByteString.unsignedLexicographicalComparator();
 
     private final KeyCursor stored;
     private final Iterator<Map.Entry<ByteString, StateEntry>> changes;
@@ -38,7 +37,7 @@ final class RangeResults implements ReadSequence, AutoCloseable {
     private static Iterator<Map.Entry<ByteString, StateEntry>> range(
             NavigableMap<ByteString, StateEntry> changes, ByteString start, ByteString end) {
         NavigableMap<ByteString, StateEntry> from = changes.tailMap(start, true);
-        boolean backwards = !end.isEmpty() && BYTES.compare(start, end) > 0;
+        boolean backwards = !end.isEmpty() && KeyOrder.BYTES.compare(start, end) > 0;
         return (backwards ? from.headMap(start, false) : end.isEmpty() ? from : from.headMap(end, false))
                 .entrySet()
                 .iterator();
@@ -65,7 +64,7 @@ final class RangeResults implements ReadSequence, AutoCloseable {
 
     /** Goes to the next key; false if the block has deleted it. */
     private boolean step() {
-        int order = !hasStored ? 1 : change == null ? -1 : BYTES.compare(stored.key(), change.getKey());
+        int order = !hasStored ? 1 : change == null ? -1 : KeyOrder.BYTES.compare(stored.key(), change.getKey());
         if (order < 0) {
             current = new KeyAccess.Read(stored.key(), stored.version());
             hasStored = stored.next();

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.endorsement;
 
+import dev.grapevine.proto.Sha256;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.Msps;
 import dev.grapevine.crypto.msp.Identity;
@@ -26,6 +27,8 @@ public final class Signatures {
     private static final MessageType IDENTITY = MessageType.of(SerializedIdentity.getDescriptor());
 
     private final Msps msps;
+
+    /** By the digest of the serialised identity, which is quicker to compute than its hash code, and which nobody can make collide. */
     private final Map<ByteString, Optional<Signer>> remembered = new ConcurrentHashMap<>();
 
     public Signatures(Msps msps) {
@@ -58,17 +61,18 @@ public final class Signatures {
     }
 
     private Optional<Signer> signer(ByteString serialized) {
-        Optional<Signer> known = remembered.get(serialized);
+        ByteString digest = Sha256.of(serialized);
+        Optional<Signer> known = remembered.get(digest);
         if (known != null) {
             return known;
         }
-        // The cached bytes must not hold on to the block that they came in.
+        // The signer must not hold on to the block that its certificate came in.
         ByteString copy = ByteString.copyFrom(serialized.toByteArray());
         Optional<Signer> signer = deserialize(copy).map(Signer::new);
         if (remembered.size() >= MAX_REMEMBERED) {
             remembered.clear();
         }
-        remembered.put(copy, signer);
+        remembered.put(digest, signer);
         return signer;
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.form;
 
+import java.util.function.Function;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import dev.grapevine.crypto.FieldCursor;
@@ -68,8 +69,9 @@ public final class Fields {
 
     @SuppressWarnings("unchecked")
     private void set(int number, MessageType.Field field, Object value) {
-        for (int alternative : field.alternatives()) {
-            values[alternative] = null;
+        List<Integer> alternatives = field.alternatives();
+        for (int index = 0; index < alternatives.size(); index++) {
+            values[alternatives.get(index)] = null;
         }
         if (!field.repeated()) {
             values[number] = value;
@@ -118,6 +120,19 @@ public final class Fields {
     @SuppressWarnings("unchecked")
     public List<Fields> messages(int number) {
         return values[number] == null ? List.of() : (List<Fields>) values[number];
+    }
+
+    /** The inner messages of a repeated field, each made into a value. A stream would cost more than the few elements that there usually are. */
+    public <T> List<T> messages(int number, Function<Fields, T> reader) {
+        List<Fields> messages = messages(number);
+        if (messages.isEmpty()) {
+            return List.of();
+        }
+        List<T> read = new ArrayList<>(messages.size());
+        for (Fields message : messages) {
+            read.add(reader.apply(message));
+        }
+        return read;
     }
 
     /** The values of a repeated field of bytes or text. */

@@ -90,36 +90,24 @@ public record KeyAccess(
     static KeyAccess ofPublic(Space space, Fields set) {
         return new KeyAccess(
                 space,
-                reads(set.messages(KVRWSet.READS_FIELD_NUMBER)),
-                set.messages(KVRWSet.WRITES_FIELD_NUMBER).stream()
-                        .map(Write::of)
-                        .toList(),
-                metadataWrites(set.messages(KVRWSet.METADATA_WRITES_FIELD_NUMBER)),
+                set.messages(KVRWSet.READS_FIELD_NUMBER, Read::of),
+                set.messages(KVRWSet.WRITES_FIELD_NUMBER, Write::of),
+                set.messages(KVRWSet.METADATA_WRITES_FIELD_NUMBER, MetadataWrite::of),
                 ByteString.EMPTY);
     }
 
     static KeyAccess ofHashes(Space space, Fields set, ByteString privateHash) {
         return new KeyAccess(
                 space,
-                reads(set.messages(HashedRWSet.HASHED_READS_FIELD_NUMBER)),
-                set.messages(HashedRWSet.HASHED_WRITES_FIELD_NUMBER).stream()
-                        .map(Write::ofHash)
-                        .toList(),
-                metadataWrites(set.messages(HashedRWSet.METADATA_WRITES_FIELD_NUMBER)),
+                set.messages(HashedRWSet.HASHED_READS_FIELD_NUMBER, Read::of),
+                set.messages(HashedRWSet.HASHED_WRITES_FIELD_NUMBER, Write::ofHash),
+                set.messages(HashedRWSet.METADATA_WRITES_FIELD_NUMBER, MetadataWrite::of),
                 privateHash);
     }
 
     /** Reads the plain writes to a collection, a serialised kvrwset.KVRWSet; empty if they are none. */
     public static Optional<KeyAccess> ofPrivate(ByteString set) {
         return Optional.ofNullable(Fields.read(PUBLIC, set)).map(fields -> ofPublic(Space.CHANNEL, fields));
-    }
-
-    private static List<Read> reads(List<Fields> messages) {
-        return messages.stream().map(Read::of).toList();
-    }
-
-    private static List<MetadataWrite> metadataWrites(List<Fields> messages) {
-        return messages.stream().map(MetadataWrite::of).toList();
     }
 
     /** As Go writes the entries again: known fields in order, unless they are empty, then the unknown ones as they came. */

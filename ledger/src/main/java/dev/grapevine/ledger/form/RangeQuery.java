@@ -39,9 +39,7 @@ public record RangeQuery(
     }
 
     static List<RangeQuery> allOf(Fields keys) {
-        return keys.messages(KVRWSet.RANGE_QUERIES_INFO_FIELD_NUMBER).stream()
-                .map(RangeQuery::of)
-                .toList();
+        return keys.messages(KVRWSet.RANGE_QUERIES_INFO_FIELD_NUMBER, RangeQuery::of);
     }
 
     private static RangeQuery of(Fields query) {

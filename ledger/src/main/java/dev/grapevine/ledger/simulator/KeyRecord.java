@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.simulator;
 
+import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Height;
-import java.util.Comparator;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The accesses to the single keys of one space. Of several to one key the last counts. */
 class KeyRecord {
-    private static final Comparator<ByteString> BYTES = ByteString.unsignedLexicographicalComparator();
 
     /**
      * The write of a key.
@@ -36,9 +35,9 @@ class KeyRecord {
         }
     }
 
-    private final NavigableMap<ByteString, Optional<Height>> reads = new TreeMap<>(BYTES);
-    private final NavigableMap<ByteString, Write> writes = new TreeMap<>(BYTES);
-    private final NavigableMap<ByteString, KVMetadataEntry> metadata = new TreeMap<>(BYTES);
+    private final NavigableMap<ByteString, Optional<Height>> reads = new TreeMap<>(KeyOrder.BYTES);
+    private final NavigableMap<ByteString, Write> writes = new TreeMap<>(KeyOrder.BYTES);
+    private final NavigableMap<ByteString, KVMetadataEntry> metadata = new TreeMap<>(KeyOrder.BYTES);
 
     void read(ByteString key, @Nullable Height version) {
         reads.put(key, Optional.ofNullable(version));

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.simulator;
 
+import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -13,11 +13,10 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 
 /** The accesses to the keys of one chaincode, public and private. */
 final class NamespaceRecord {
-    private static final Comparator<ByteString> BYTES = ByteString.unsignedLexicographicalComparator();
 
     private final KeyRecord publicKeys = new KeyRecord();
     private final List<RangeScan> ranges = new ArrayList<>();
-    private final NavigableMap<ByteString, CollectionRecord> collections = new TreeMap<>(BYTES);
+    private final NavigableMap<ByteString, CollectionRecord> collections = new TreeMap<>(KeyOrder.BYTES);
 
     KeyRecord publicKeys() {
         return publicKeys;

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.simulator;
 
+import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
@@ -29,7 +30,7 @@ public final class Simulator implements AutoCloseable {
     private final LedgerMoment moment;
     private final String transactionId;
     private final NavigableMap<ByteString, NamespaceRecord> namespaces =
-            new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+            new TreeMap<>(KeyOrder.BYTES);
 
     private boolean hasWritten;
     private boolean hasPaged;

@@ -1,7 +1,6 @@
 package dev.grapevine.ledger.state;
 
 import com.google.protobuf.ByteString;
-import java.util.Comparator;
 
 /**
  * One key space: the public keys of a chaincode, or the hashed ones of a collection of it. Ordered as their bytes are, the
@@ -17,7 +16,6 @@ public record Space(ByteString namespace, ByteString collection) implements Comp
     /** The key of the channel's configuration in that space. */
     public static final ByteString CONFIGURATION_KEY = ByteString.copyFromUtf8("CHANNEL_CONFIG_ENV_BYTES");
 
-    private static final Comparator<ByteString> BYTES = ByteString.unsignedLexicographicalComparator();
     private static final String HASHES_TEXT = "$$h";
 
     /** The separator between a chaincode's name and that of a collection in {@link #qualifiedName}. */
@@ -55,8 +53,8 @@ public record Space(ByteString namespace, ByteString collection) implements Comp
 
     @Override
     public int compareTo(Space other) {
-        int order = BYTES.compare(namespace, other.namespace);
-        return order == 0 ? BYTES.compare(collection, other.collection) : order;
+        int order = KeyOrder.BYTES.compare(namespace, other.namespace);
+        return order == 0 ? KeyOrder.BYTES.compare(collection, other.collection) : order;
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.update;
 
+import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The last state that a block's transactions give each key they change. Everything is ordered by bytes. */
 public final class Updates {
-    private static final Comparator<ByteString> BYTES = ByteString.unsignedLexicographicalComparator();
 
     private final SortedMap<Space, NavigableMap<ByteString, StateEntry>> spaces = new TreeMap<>();
 
@@ -23,7 +22,7 @@ public final class Updates {
     }
 
     void put(Space space, ByteString key, StateEntry entry) {
-        spaces.computeIfAbsent(space, first -> new TreeMap<>(BYTES)).put(key, entry);
+        spaces.computeIfAbsent(space, first -> new TreeMap<>(KeyOrder.BYTES)).put(key, entry);
     }
 
     /** The changes, by space and key. */
@@ -34,6 +33,6 @@ public final class Updates {
     /** The changes of one space. */
     public NavigableMap<ByteString, StateEntry> of(Space space) {
         NavigableMap<ByteString, StateEntry> keys = spaces.get(space);
-        return Collections.unmodifiableNavigableMap(keys == null ? new TreeMap<>(BYTES) : keys);
+        return Collections.unmodifiableNavigableMap(keys == null ? new TreeMap<>(KeyOrder.BYTES) : keys);
     }
 }

@@ -1,0 +1,48 @@
+package dev.grapevine.crypto.sign;
+
+import java.nio.ByteBuffer;
+import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Sha256;
+import java.security.GeneralSecurityException;
+import java.security.Provider;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.util.function.UnaryOperator;
+
+/**
+ * How a provider is asked whether a signature is good.
+ *
+ * @param input makes what the algorithm is given from the signed payload
+ */
+record Verification(Algorithm algorithm, UnaryOperator<ByteString> input) {
+    private static final String ECDSA_OF_DIGEST = "NONEwithECDSA";
+
+    /** The algorithm reads the whole payload. */
+    static Verification of(Algorithm algorithm) {
+        return new Verification(algorithm, UnaryOperator.identity());
+    }
+
+    /**
+     * Java computes the digest if the provider accepts one. Java uses the processor's instructions for SHA-256, which Bouncy Castle does not, and reads
+     * the payload in place, where a native provider would copy it.
+     */
+    static Verification ofEcdsaWithSha256(Provider provider) {
+        return provider.getService("Signature", ECDSA_OF_DIGEST) == null
+                ? of(new Algorithm("SHA256withECDSA", provider))
+                : new Verification(new Algorithm(ECDSA_OF_DIGEST, provider), Sha256::of);
+    }
+
+    boolean isGood(PublicKey key, ByteString signature, ByteString payload) {
+        Signature engine = algorithm.engine();
+        try {
+            engine.initVerify(key);
+            for (ByteBuffer part : input.apply(payload).asReadOnlyByteBufferList()) {
+                engine.update(part);
+            }
+            return engine.verify(signature.toByteArray());
+        } catch (GeneralSecurityException e) {
+            // A signature that a provider cannot make sense of (an s beyond the order, say) is none of this key.
+            return false;
+        }
+    }
+}
