@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeResources implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
+    private static final Duration BRIEF_TASK = Duration.ofMillis(2);
     private static final int MAX_SERVICE_THREADS = 64;
 
     private final MemoryWatch memory;
@@ -38,7 +39,7 @@ public final class NodeResources implements AutoCloseable {
                 new WorkerQueue(),
                 daemons("grapevine-worker"));
         workers.allowCoreThreadTimeOut(true);
-        this.services = new ServiceThreads(MAX_SERVICE_THREADS, IDLE, daemons("grapevine-service"));
+        this.services = new ServiceThreads(Runtime.getRuntime().availableProcessors(), BRIEF_TASK, MAX_SERVICE_THREADS, IDLE, daemons("grapevine-service"));
     }
 
     private ThreadFactory daemons(String name) {

@@ -1,5 +1,8 @@
 package dev.grapevine.node;
 
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -13,18 +16,48 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a limited number of tasks at once; further tasks wait in order. A task goes to the most recently idle thread, as an unfair {@link
- * SynchronousQueue} hands it over. A fixed thread pool takes its threads in turn: one client would keep all of them alive, and meet each with a
- * cold cache.
+ * Runs tasks in the order in which they come, on as few threads as keep the processors busy. Most tasks take microseconds, less than waking a
+ * thread for each would. A task that lasts, because it waits for the disk for example, stops counting after a moment, and the next task gets
+ * another thread, up to a limit.
+ *
+ * <p>A task goes to the most recently idle thread, as an unfair {@link SynchronousQueue} hands it over. A fixed thread pool takes its threads in
+ * turn: one client would keep all of them alive, and meet each with a cold cache.
  */
 final class ServiceThreads extends AbstractExecutorService {
+    private final int processors;
+    private final long briefNanos;
+    private final Executor inAMoment;
     private final int limit;
     private final ThreadPoolExecutor threads;
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
-    private int running;
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
 
-    /** @param idle a thread without a task ends after this time */
-    ServiceThreads(int limit, Duration idle, ThreadFactory factory) {
+    /** The running tasks that are taken to use a processor, the oldest first. */
+    private final Queue<Turn> fresh = new ArrayDeque<>();
+
+    private int running;
+    private boolean isWatched;
+    private boolean isShutdown;
+
+    /** A task that has been given a thread. */
+    private static final class Turn {
+        private final Runnable task;
+        private final long begun = System.nanoTime();
+
+        Turn(Runnable task) {
+            this.task = task;
+        }
+    }
+
+    /**
+     * @param processors brief tasks that run at once
+     * @param brief the longest time that a task counts as brief
+     * @param limit all tasks that run at once
+     * @param idle a thread without a task ends after this time
+     */
+    ServiceThreads(int processors, Duration brief, int limit, Duration idle, ThreadFactory factory) {
+        this.processors = processors;
+        this.briefNanos = brief.toNanos();
+        this.inAMoment = CompletableFuture.delayedExecutor(briefNanos, TimeUnit.NANOSECONDS, Runnable::run);
         this.limit = limit;
         this.threads = new ThreadPoolExecutor(
                 0, Integer.MAX_VALUE, idle.toNanos(), TimeUnit.NANOSECONDS, new SynchronousQueue<>(), factory);
@@ -32,46 +65,53 @@ final class ServiceThreads extends AbstractExecutorService {
 
     @Override
     public void execute(Runnable task) {
-        if (!admit(task)) {
+        Turn turn = admit(task);
+        if (turn == null) {
             return;
         }
         try {
-            threads.execute(() -> work(task));
+            threads.execute(() -> work(turn));
         } catch (RuntimeException | Error noThread) {
-            leave();
+            withdraw(turn);
             throw noThread;
         }
     }
 
-    /** Whether a task would begin at once. */
+    /** Whether a task would find a thread, at once or within moments. */
     synchronized boolean hasRoom() {
-        return running < limit;
+        return running + waiting.size() < limit;
     }
 
-    /** False if the task has to wait. */
-    private synchronized boolean admit(Runnable task) {
-        if (isShutdown()) {
+    /** Null if the task has to wait. */
+    private synchronized @Nullable Turn admit(Runnable task) {
+        if (isShutdown) {
             throw new RejectedExecutionException("the node's resources are closed");
         }
-        if (!hasRoom()) {
-            waiting.add(task);
-            return false;
+        if (waiting.isEmpty() && mayBegin()) {
+            return begin(task);
         }
-        running++;
-        return true;
+        waiting.add(task);
+        watch();
+        return null;
     }
 
-    private void work(Runnable first) {
-        Runnable task = first;
-        try {
-            while (task != null) {
-                run(task);
-                task = next();
-            }
-        } finally {
-            if (task != null) {
-                leave();
-            }
+    private boolean mayBegin() {
+        if (fresh.size() == processors && System.nanoTime() - fresh.element().begun >= briefNanos) {
+            fresh.remove();
+        }
+        return running < limit && fresh.size() < processors;
+    }
+
+    private Turn begin(Runnable task) {
+        Turn turn = new Turn(task);
+        fresh.add(turn);
+        running++;
+        return turn;
+    }
+
+    private void work(Turn first) {
+        for (Turn turn = first; turn != null; turn = after(turn)) {
+            run(turn.task);
         }
     }
 
@@ -85,34 +125,80 @@ final class ServiceThreads extends AbstractExecutorService {
         boolean unused = Thread.interrupted();
     }
 
-    /** The task that takes the place of one that has ended; null if the place is free now. */
-    private synchronized @Nullable Runnable next() {
-        if (waiting.isEmpty()) {
-            leave();
-        }
-        return waiting.poll();
+    /** The turn that follows on the same thread; null if the thread is not needed. */
+    private synchronized @Nullable Turn after(Turn ended) {
+        fresh.remove(ended);
+        running--;
+        return next();
     }
 
-    private synchronized void leave() {
+    /** Takes back a turn for which no thread could be made. */
+    private synchronized void withdraw(Turn turn) {
+        fresh.remove(turn);
         running--;
+        watch();
+    }
+
+    /** Takes the first waiting task, if it may begin. */
+    private synchronized @Nullable Turn next() {
+        Turn next = !waiting.isEmpty() && mayBegin() ? begin(waiting.remove()) : null;
+        watch();
+        return next;
+    }
+
+    /** Looks again in a moment while tasks wait below the limit, since no running task need ever end; and completes a shutdown. */
+    private void watch() {
+        if (!isWatched && !waiting.isEmpty() && running < limit) {
+            isWatched = true;
+            inAMoment.execute(this::look);
+        }
+        if (isShutdown && waiting.isEmpty() && running == 0) {
+            threads.shutdown();
+        }
+    }
+
+    private void look() {
+        synchronized (this) {
+            isWatched = false;
+        }
+        Turn turn = next();
+        while (turn != null && start(turn)) {
+            turn = next();
+        }
+    }
+
+    /** False if no thread can be made: the task has been accepted, so it goes on waiting. */
+    private boolean start(Turn turn) {
+        try {
+            threads.execute(() -> work(turn));
+            return true;
+        } catch (RuntimeException | Error noThread) {
+            synchronized (this) {
+                waiting.addFirst(turn.task);
+                withdraw(turn);
+            }
+            return false;
+        }
     }
 
     @Override
-    public void shutdown() {
-        threads.shutdown();
+    public synchronized void shutdown() {
+        isShutdown = true;
+        watch();
     }
 
     @Override
     public synchronized List<Runnable> shutdownNow() {
         List<Runnable> left = List.copyOf(waiting);
+        isShutdown = true;
         waiting.clear();
         threads.shutdownNow();
         return left;
     }
 
     @Override
-    public boolean isShutdown() {
-        return threads.isShutdown();
+    public synchronized boolean isShutdown() {
+        return isShutdown;
     }
 
     @Override

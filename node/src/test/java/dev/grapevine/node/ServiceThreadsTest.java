@@ -1,5 +1,6 @@
 package dev.grapevine.node;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,12 +18,14 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class ServiceThreadsTest {
+    private static final Duration BRIEF = Duration.ofMillis(2);
+
     private final List<Throwable> escaped = new CopyOnWriteArrayList<>();
     private final List<Object> seen = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> release = new CompletableFuture<>();
 
     private ServiceThreads threads(int limit) {
-        return new ServiceThreads(limit, Duration.ofSeconds(1), task -> {
+        return new ServiceThreads(1, BRIEF, limit, Duration.ofSeconds(1), task -> {
             Thread thread = new Thread(task);
             thread.setUncaughtExceptionHandler((failed, failure) -> escaped.add(failure));
             return thread;
@@ -54,6 +57,33 @@ class ServiceThreadsTest {
     }
 
     @Test
+    void aTaskMayWaitForALaterOneEvenAfterAShutdown() throws InterruptedException {
+        ServiceThreads threads = threads(2);
+        threads.execute(() -> seen.add(release.join()));
+        threads.execute(() -> release.complete(true));
+
+        threads.shutdown();
+
+        assertThat(threads.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(seen).containsExactly(true);
+    }
+
+    @Test
+    void briefTasksShareAThreadForEachProcessor() throws InterruptedException {
+        ServiceThreads threads = new ServiceThreads(2, Duration.ofHours(1), 64, Duration.ofSeconds(1), Thread::new);
+
+        IntStream.range(0, 100)
+                .forEach(task -> threads.execute(() -> {
+                    release.join();
+                    seen.add(Thread.currentThread());
+                }));
+        finish(threads);
+
+        assertThat(seen).hasSize(100);
+        assertThat(Set.copyOf(seen)).hasSize(2);
+    }
+
+    @Test
     void tasksBeyondTheLimitRunInOrderEvenAfterAShutdown() throws InterruptedException {
         ServiceThreads threads = threads(1);
         threads.execute(release::join);
@@ -68,7 +98,7 @@ class ServiceThreadsTest {
     @Test
     void aThreadThatCannotBeMadeCostsNoPlace() throws InterruptedException {
         AtomicBoolean shortage = new AtomicBoolean(true);
-        ServiceThreads threads = new ServiceThreads(1, Duration.ofSeconds(1), task -> {
+        ServiceThreads threads = new ServiceThreads(1, BRIEF, 1, Duration.ofSeconds(1), task -> {
             if (shortage.getAndSet(false)) {
                 throw new OutOfMemoryError("unable to create native thread");
             }

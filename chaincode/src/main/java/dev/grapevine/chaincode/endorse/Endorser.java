@@ -21,9 +21,11 @@ public final class Endorser {
     private static final String EXPIRED = "expired-certificate";
 
     private final EndorserPorts ports;
+    private final KnownChaincodes chaincodes;
 
     public Endorser(EndorserPorts ports) {
         this.ports = ports;
+        this.chaincodes = new KnownChaincodes(ports.mspId(), ports.packages());
     }
 
     /**
@@ -102,7 +104,7 @@ public final class Endorser {
     private CompletableFuture<Answer> simulate(
             UnpackedProposal call, @Nullable EndorsingChannel channel, Executor lane) {
         @Nullable Simulator simulator = channel == null ? null : new Simulator(channel.moment(), call.transactionId());
-        Execution execution = new Execution(call, ports, lane);
+        Execution execution = new Execution(call, ports, chaincodes, lane);
         return CompletableFuture.completedFuture(execution)
                 .thenCompose(begun -> execute(begun, call, channel, simulator))
                 .whenComplete((answer, failure) -> {

@@ -40,15 +40,17 @@ final class Execution implements AutoCloseable {
 
     private final UnpackedProposal proposal;
     private final EndorserPorts ports;
+    private final KnownChaincodes chaincodes;
     private final Executor lane;
     private final Map<ChaincodeStream, MemoryAccount> accounts = new HashMap<>();
     private final Set<Conversation> running = new HashSet<>();
     private @Nullable InvokableChaincode proposed;
     private boolean closed;
 
-    Execution(UnpackedProposal proposal, EndorserPorts ports, Executor lane) {
+    Execution(UnpackedProposal proposal, EndorserPorts ports, KnownChaincodes chaincodes, Executor lane) {
         this.proposal = proposal;
         this.ports = ports;
+        this.chaincodes = chaincodes;
         this.lane = lane;
     }
 
@@ -64,13 +66,8 @@ final class Execution implements AutoCloseable {
         if (channel == null || simulator == null) {
             throw new EndorsementException("could not get channel config for channel ''");
         }
-        proposed = find(proposal.chaincode(), channel, simulator);
+        proposed = chaincodes.find(proposal.chaincode(), channel, simulator);
         return Optional.of(proposed);
-    }
-
-    private InvokableChaincode find(String name, EndorsingChannel channel, Simulator simulator) {
-        return InvokableChaincode.find(
-                name, simulator, channel.name(), ports.mspId(), ports.packages().ids());
     }
 
     /**
@@ -100,7 +97,7 @@ final class Execution implements AutoCloseable {
         InvokableChaincode chaincode;
         try {
             // The proposed chaincode is the first to run, and has just been looked up.
-            chaincode = proposed != null && accounts.isEmpty() ? proposed : find(name, channel, simulator);
+            chaincode = proposed != null && accounts.isEmpty() ? proposed : chaincodes.find(name, channel, simulator);
         } catch (EndorsementException e) {
             throw new EndorsementException("invalid invocation: [channel " + channel.name()
                     + "] failed to get chaincode container info for " + name + ": " + e.text());

@@ -31,6 +31,9 @@ public final class PackageFolder implements InstalledPackages {
     private final NavigableMap<String, Path> files = new ConcurrentSkipListMap<>();
     private final Runnable whenAdded;
 
+    /** Kept ready, since each proposal asks for them. */
+    private volatile List<PackageId> ids = List.of();
+
     /**
      * Opens the folder, which need not be there yet.
      *
@@ -48,6 +51,7 @@ public final class PackageFolder implements InstalledPackages {
                 }
             });
         }
+        list();
     }
 
     /** A Go peer may have left packages here that it has built with Docker. To count them as installed would attract proposals in vain. */
@@ -69,7 +73,11 @@ public final class PackageFolder implements InstalledPackages {
 
     @Override
     public List<PackageId> ids() {
-        return files.keySet().stream().map(PackageId::new).toList();
+        return ids;
+    }
+
+    private synchronized void list() {
+        ids = files.keySet().stream().map(PackageId::new).toList();
     }
 
     @Override
@@ -110,6 +118,7 @@ public final class PackageFolder implements InstalledPackages {
             throw new EndorsementException("could not save the chaincode package in " + folder + ": " + e.getMessage());
         }
         files.put(id, file);
+        list();
         whenAdded.run();
     }
 

@@ -3,7 +3,8 @@ package dev.grapevine.node.metrics;
 import dev.grapevine.proto.Meters;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
@@ -11,7 +12,7 @@ import java.util.function.Supplier;
 public final class PrometheusMeters implements Meters {
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final Map<String, Family> families = new ConcurrentSkipListMap<>();
+    private final Map<String, Family> families = new ConcurrentHashMap<>();
     private final List<Runnable> beforeScrape = new CopyOnWriteArrayList<>();
 
     /** @throws IllegalArgumentException if the name stands for another kind of meter, or the labels are not pairs */
@@ -51,7 +52,7 @@ public final class PrometheusMeters implements Meters {
     public String scrape() {
         beforeScrape.forEach(Runnable::run);
         StringBuilder text = new StringBuilder();
-        families.values().forEach(family -> family.write(text));
+        new TreeMap<>(families).values().forEach(family -> family.write(text));
         return text.toString();
     }
 }

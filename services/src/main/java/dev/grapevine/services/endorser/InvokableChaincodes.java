@@ -26,8 +26,21 @@ final class InvokableChaincodes {
             .setVersion("1")
             .build();
 
-    private record Known(
-            ServedChannel channel, long height, List<PackageId> packages, List<InvokableChaincode> chaincodes) {}
+    /** The chaincodes of a channel, also as state info has them: each with its sequence as version, then {@code _lifecycle}. */
+    private record Listed(List<InvokableChaincode> chaincodes, List<Chaincode> announcement) {
+        static final Listed NONE = of(List.of());
+
+        static Listed of(List<InvokableChaincode> chaincodes) {
+            Stream<Chaincode> announced = chaincodes.stream()
+                    .map(chaincode -> Chaincode.newBuilder()
+                            .setName(chaincode.name())
+                            .setVersion(Long.toString(chaincode.sequence()))
+                            .build());
+            return new Listed(chaincodes, Stream.concat(announced, Stream.of(LIFECYCLE)).toList());
+        }
+    }
+
+    private record Known(ServedChannel channel, long height, List<PackageId> packages, Listed listed) {}
 
     private final ServedChannels channels;
     private final InstalledPackages packages;
@@ -49,10 +62,19 @@ final class InvokableChaincodes {
 
     /** The chaincodes of a channel; none while the channel's state is not known, since results on an old state would only fail later. */
     List<InvokableChaincode> in(ChannelId id) {
+        return list(id).chaincodes();
+    }
+
+    /** The same chaincodes as other peers are told of them. */
+    List<Chaincode> announcement(ChannelId id) {
+        return list(id).announcement();
+    }
+
+    private Listed list(ChannelId id) {
         Optional<ServedChannel> channel = channels.find(id);
         List<PackageId> installed = packages.ids();
         if (channel.isEmpty() || installed.isEmpty()) {
-            return List.of();
+            return Listed.NONE;
         }
         try {
             long height = channel.get().state().savepoint().height();
@@ -63,25 +85,13 @@ final class InvokableChaincodes {
                     || !last.packages().equals(installed)) {
                 try (LedgerMoment moment = channel.get().moment()) {
                     last = new Known(
-                            channel.get(), height, installed, InvokableChaincode.all(moment, mspId, installed));
+                            channel.get(), height, installed, Listed.of(InvokableChaincode.all(moment, mspId, installed)));
                 }
                 known.put(id, last);
             }
-            return last.chaincodes();
+            return last.listed();
         } catch (IllegalStateException | EndorsementException noState) {
-            return List.of();
+            return Listed.NONE;
         }
-    }
-
-    /** The chaincodes of a channel as state info has them: each with its sequence as version, then {@code _lifecycle}. */
-    List<Chaincode> announcement(ChannelId channel) {
-        return Stream.concat(
-                        in(channel).stream()
-                                .map(chaincode -> Chaincode.newBuilder()
-                                        .setName(chaincode.name())
-                                        .setVersion(Long.toString(chaincode.sequence()))
-                                        .build()),
-                        Stream.of(LIFECYCLE))
-                .toList();
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * The same calls through our node's gateway and through that of a Go peer of the same organisation, in turns. Both run the chaincode,
  * unless {@code -Dinterop.forward=true} leaves that to other peers.
  * Each turn takes {@code -Dinterop.turn}, five seconds for each kind of call where that is not given. Before, our node
- * is kept busy for {@code -Dinterop.warm}.
+ * is kept busy for {@code -Dinterop.warm}. Clients sign natively, unless {@code -Dinterop.librarySigner=true}.
  */
 @FabricScenario
 class GatewaySpeedTest {
@@ -48,7 +48,7 @@ class GatewaySpeedTest {
             Map<LabPeer, Pace> paces = new LinkedHashMap<>();
             paces.put(node, pace(node));
             paces.put(network.peer1(), pace(network.peer1()));
-            try (GatewayConnection connection = GatewayConnection.open(node, "User1")) {
+            try (GatewayConnection connection = connect(node)) {
                 pace(node).warmUp(connection.network(), WARM_UP, TOGETHER);
             }
             for (int turn = 0; turn < TURNS; turn++) {
@@ -70,12 +70,18 @@ class GatewaySpeedTest {
                 : List.of(network.peer0(), network.peer0OfOrg2(), network.peer1(), node);
     }
 
+    private static GatewayConnection connect(LabPeer peer) {
+        return Boolean.getBoolean("interop.librarySigner")
+                ? GatewayConnection.open(peer, "User1")
+                : GatewayConnection.withNativeSigner(peer, "User1");
+    }
+
     private static Pace pace(LabPeer peer) {
         return new Pace(CHAINCODE, () -> PeerCost.processorOf(peer));
     }
 
     private static void measure(LabPeer peer, Pace pace, Duration time) {
-        try (GatewayConnection connection = GatewayConnection.open(peer, "User1")) {
+        try (GatewayConnection connection = connect(peer)) {
             pace.measure(connection.network(), time, TOGETHER);
         }
     }

@@ -23,7 +23,8 @@ final class ChaincodeServer implements AutoCloseable {
     ChaincodeServer(String packageId) {
         try {
             server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), PORT))
-                    .executor(threads)
+                    // A message is only handed to the thread of its transaction.
+                    .directExecutor()
                     .addService(new ChaincodeGrpc.ChaincodeImplBase() {
                         @Override
                         public StreamObserver<ChaincodeMessage> connect(StreamObserver<ChaincodeMessage> peer) {

@@ -1,5 +1,12 @@
 package dev.grapevine.interop.lab;
 
+import java.util.function.Function;
+import org.hyperledger.fabric.client.Hash;
+import org.hyperledger.fabric.client.identity.Signer;
+import dev.grapevine.crypto.sign.HashFamily;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.PayloadSigner;
+import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -33,6 +40,21 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     public static GatewayConnection open(LabPeer peer, String user) {
+        return open(peer, user, Hash.SHA256, Signers::newPrivateKeySigner);
+    }
+
+    /**
+     * The same, signing with a native provider. The library's own signer computes its table of the curve anew for each signature, which takes more
+     * of the processors than a peer does for the whole call.
+     */
+    public static GatewayConnection withNativeSigner(LabPeer peer, String user) {
+        return open(peer, user, Hash.NONE, key -> {
+            PayloadSigner signer = SignatureProvider.named("accp").signer(key, HashFamily.SHA2);
+            return message -> signer.sign(ByteString.copyFrom(message)).toByteArray();
+        });
+    }
+
+    private static GatewayConnection open(LabPeer peer, String user, Hash hash, Function<PrivateKey, Signer> signer) {
         Organisation organisation = peer.organisation();
         try {
             ManagedChannel channel = NettyChannelBuilder.forTarget(
@@ -48,7 +70,8 @@ public final class GatewayConnection implements AutoCloseable {
                             .identity(new X509Identity(
                                     organisation.mspId().name(),
                                     CertificateIssuer.read(Folders.onlyFile(msp.resolve("signcerts")))))
-                            .signer(Signers.newPrivateKeySigner(key(msp)))
+                            .hash(hash)
+                            .signer(signer.apply(key(msp)))
                             .connection(channel)
                             .evaluateOptions(GatewayConnection::bounded)
                             .endorseOptions(GatewayConnection::bounded)
