@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param whenClosed tells a test that the snapshot is released
  */
-record MemoryMoment(Function<Space, NavigableMap<ByteString, StateEntry>> spaces, Runnable whenClosed)
+record MemoryMoment(Function<Space, NavigableMap<ByteString, StateEntry>> spaces, Object revision, Runnable whenClosed)
         implements LedgerMoment {
     @Override
     public @Nullable StateEntry get(Space space, ByteString key) {

@@ -1,5 +1,6 @@
 package dev.grapevine.chaincode;
 
+import dev.grapevine.chaincode.endorse.Purpose;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
@@ -84,6 +85,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     private final Map<PackageId, ChaincodeStream> streams = new HashMap<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final Endorser endorser;
+    private long revision;
 
     /** @param bytes that all chaincodes together can make the peer hold */
     public OfflineEndorser(long bytes) {
@@ -157,6 +159,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
 
     public void put(Space space, ByteString key, ByteString value) {
         keys(space).put(key, new StateEntry(value, ByteString.EMPTY, new Height(1, 0)));
+        revision++;
     }
 
     private NavigableMap<ByteString, StateEntry> keys(Space space) {
@@ -215,7 +218,11 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     }
 
     public CompletableFuture<Answer> propose(SignedProposal proposal) {
-        CompletableFuture<Answer> answer = endorser.process(UnpackedProposal.unpack(proposal));
+        return propose(proposal, Purpose.ENDORSEMENT);
+    }
+
+    public CompletableFuture<Answer> propose(SignedProposal proposal, Purpose purpose) {
+        CompletableFuture<Answer> answer = endorser.process(UnpackedProposal.unpack(proposal), purpose);
         work();
         return answer;
     }
@@ -248,7 +255,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
             throw new IllegalStateException("the state is being computed");
         }
         openMoments++;
-        return new MemoryMoment(this::keys, () -> openMoments--);
+        return new MemoryMoment(this::keys, revision, () -> openMoments--);
     }
 
     @Override

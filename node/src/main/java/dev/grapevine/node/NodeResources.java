@@ -19,7 +19,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeResources implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
-    private static final Duration BRIEF_TASK = Duration.ofMillis(2);
+
+    /** Longer than a step of a call takes with its signature, and shorter than a read from a slow disk. */
+    private static final Duration BRIEF_TASK = Duration.ofNanos(500_000);
+
     private static final int MAX_SERVICE_THREADS = 64;
 
     private final MemoryWatch memory;
@@ -39,7 +42,11 @@ public final class NodeResources implements AutoCloseable {
                 new WorkerQueue(),
                 daemons("grapevine-worker"));
         workers.allowCoreThreadTimeOut(true);
-        this.services = new ServiceThreads(Runtime.getRuntime().availableProcessors(), BRIEF_TASK, MAX_SERVICE_THREADS, IDLE, daemons("grapevine-service"));
+        this.services = new ServiceThreads(
+                new ServiceThreads.Limits(Runtime.getRuntime().availableProcessors(), BRIEF_TASK, MAX_SERVICE_THREADS),
+                IDLE,
+                daemons("grapevine-service"),
+                memory);
     }
 
     private ThreadFactory daemons(String name) {
@@ -51,10 +58,10 @@ public final class NodeResources implements AutoCloseable {
         };
     }
 
-    /** One network thread and one worker for each processor. */
+    /** A worker for each processor, and a network thread for two: the network is the smaller half of the work, and fewer threads sleep less often. */
     public static NodeResources create() {
         int processors = Runtime.getRuntime().availableProcessors();
-        return create(processors, processors);
+        return create((processors + 1) / 2, processors);
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.grapevine.node;
 
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.Deque;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -24,19 +24,16 @@ import org.jspecify.annotations.Nullable;
  * turn: one client would keep all of them alive, and meet each with a cold cache.
  */
 final class ServiceThreads extends AbstractExecutorService {
-    private final int processors;
-    private final long briefNanos;
-    private final Executor inAMoment;
-    private final int limit;
-    private final ThreadPoolExecutor threads;
-    private final Deque<Runnable> waiting = new ArrayDeque<>();
+    /** While tasks wait and none comes or ends, the running ones are looked at after so many times {@link Limits#brief}. */
+    private static final int LOOK_AFTER = 4;
 
-    /** The running tasks that are taken to use a processor, the oldest first. */
-    private final Queue<Turn> fresh = new ArrayDeque<>();
-
-    private int running;
-    private boolean isWatched;
-    private boolean isShutdown;
+    /**
+     * How many tasks run at once.
+     *
+     * @param processors of those that have run for less than {@code brief}
+     * @param all of any
+     */
+    record Limits(int processors, Duration brief, int all) {}
 
     /** A task that has been given a thread. */
     private static final class Turn {
@@ -48,111 +45,122 @@ final class ServiceThreads extends AbstractExecutorService {
         }
     }
 
+    private final Limits limits;
+    private final Thread.UncaughtExceptionHandler faults;
+    private final ThreadPoolExecutor threads;
+    private final ScheduledThreadPoolExecutor timer;
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+
+    /** The running tasks that are taken to use a processor, the oldest first. */
+    private final Queue<Turn> fresh = new ArrayDeque<>();
+
+    private int running;
+    private boolean isWatched;
+    private boolean isShutdown;
+
     /**
-     * @param processors brief tasks that run at once
-     * @param brief the longest time that a task counts as brief
-     * @param limit all tasks that run at once
      * @param idle a thread without a task ends after this time
+     * @param faults told what escapes a task, and why a thread cannot be made
      */
-    ServiceThreads(int processors, Duration brief, int limit, Duration idle, ThreadFactory factory) {
-        this.processors = processors;
-        this.briefNanos = brief.toNanos();
-        this.inAMoment = CompletableFuture.delayedExecutor(briefNanos, TimeUnit.NANOSECONDS, Runnable::run);
-        this.limit = limit;
+    ServiceThreads(Limits limits, Duration idle, ThreadFactory factory, Thread.UncaughtExceptionHandler faults) {
+        this.limits = limits;
+        this.faults = faults;
         this.threads = new ThreadPoolExecutor(
                 0, Integer.MAX_VALUE, idle.toNanos(), TimeUnit.NANOSECONDS, new SynchronousQueue<>(), factory);
+        this.timer = new ScheduledThreadPoolExecutor(1, factory, new ThreadPoolExecutor.DiscardPolicy());
+        timer.prestartCoreThread();
     }
 
     @Override
     public void execute(Runnable task) {
-        Turn turn = admit(task);
-        if (turn == null) {
-            return;
-        }
-        try {
-            threads.execute(() -> work(turn));
-        } catch (RuntimeException | Error noThread) {
-            withdraw(turn);
-            throw noThread;
-        }
+        boolean unused = start(admit(task));
     }
 
     /** Whether a task would find a thread, at once or within moments. */
     synchronized boolean hasRoom() {
-        return running + waiting.size() < limit;
+        return running + waiting.size() < limits.all();
     }
 
-    /** Null if the task has to wait. */
     private synchronized @Nullable Turn admit(Runnable task) {
         if (isShutdown) {
             throw new RejectedExecutionException("the node's resources are closed");
         }
-        if (waiting.isEmpty() && mayBegin()) {
-            return begin(task);
-        }
         waiting.add(task);
-        watch();
-        return null;
-    }
-
-    private boolean mayBegin() {
-        if (fresh.size() == processors && System.nanoTime() - fresh.element().begun >= briefNanos) {
-            fresh.remove();
-        }
-        return running < limit && fresh.size() < processors;
-    }
-
-    private Turn begin(Runnable task) {
-        Turn turn = new Turn(task);
-        fresh.add(turn);
-        running++;
-        return turn;
-    }
-
-    private void work(Turn first) {
-        for (Turn turn = first; turn != null; turn = after(turn)) {
-            run(turn.task);
-        }
-    }
-
-    private static void run(Runnable task) {
-        try {
-            task.run();
-        } catch (Throwable failure) {
-            Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), failure);
-        }
-        // A cancelled task leaves its thread interrupted, which must not end the next task.
-        boolean unused = Thread.interrupted();
-    }
-
-    /** The turn that follows on the same thread; null if the thread is not needed. */
-    private synchronized @Nullable Turn after(Turn ended) {
-        fresh.remove(ended);
-        running--;
         return next();
-    }
-
-    /** Takes back a turn for which no thread could be made. */
-    private synchronized void withdraw(Turn turn) {
-        fresh.remove(turn);
-        running--;
-        watch();
     }
 
     /** Takes the first waiting task, if it may begin. */
     private synchronized @Nullable Turn next() {
-        Turn next = !waiting.isEmpty() && mayBegin() ? begin(waiting.remove()) : null;
+        Turn next = null;
+        if (!waiting.isEmpty() && running < limits.all() && hasProcessor()) {
+            next = new Turn(waiting.remove());
+            fresh.add(next);
+            running++;
+        }
         watch();
         return next;
     }
 
+    private boolean hasProcessor() {
+        if (fresh.size() == limits.processors()
+                && System.nanoTime() - fresh.element().begun >= limits.brief().toNanos()) {
+            fresh.remove();
+        }
+        return fresh.size() < limits.processors();
+    }
+
+    /** Gives a turn a thread; false if there is no turn, or no thread can be made. Then the task goes on waiting. */
+    private boolean start(@Nullable Turn turn) {
+        if (turn == null) {
+            return false;
+        }
+        try {
+            threads.execute(() -> work(turn));
+            return true;
+        } catch (RuntimeException | Error noThread) {
+            putBack(turn);
+            faults.uncaughtException(Thread.currentThread(), noThread);
+            return false;
+        }
+    }
+
+    private synchronized void putBack(Turn turn) {
+        end(turn);
+        waiting.addFirst(turn.task);
+        watch();
+    }
+
+    private void work(Turn first) {
+        for (Turn turn = first; turn != null; turn = after(turn)) {
+            try {
+                turn.task.run();
+            } catch (Throwable failure) {
+                faults.uncaughtException(Thread.currentThread(), failure);
+            }
+            // A cancelled task leaves its thread interrupted, which must not end the next task.
+            boolean unused = Thread.interrupted();
+        }
+    }
+
+    /** The turn that follows on the same thread; null if the thread is not needed. */
+    private synchronized @Nullable Turn after(Turn ended) {
+        end(ended);
+        return next();
+    }
+
+    private void end(Turn turn) {
+        fresh.remove(turn);
+        running--;
+    }
+
     /** Looks again in a moment while tasks wait below the limit, since no running task need ever end; and completes a shutdown. */
     private void watch() {
-        if (!isWatched && !waiting.isEmpty() && running < limit) {
+        if (!isWatched && !waiting.isEmpty() && running < limits.all()) {
             isWatched = true;
-            inAMoment.execute(this::look);
+            Future<?> unused = timer.schedule(this::look, LOOK_AFTER * limits.brief().toNanos(), TimeUnit.NANOSECONDS);
         }
         if (isShutdown && waiting.isEmpty() && running == 0) {
+            timer.shutdownNow();
             threads.shutdown();
         }
     }
@@ -161,24 +169,10 @@ final class ServiceThreads extends AbstractExecutorService {
         synchronized (this) {
             isWatched = false;
         }
-        Turn turn = next();
-        while (turn != null && start(turn)) {
-            turn = next();
-        }
-    }
-
-    /** False if no thread can be made: the task has been accepted, so it goes on waiting. */
-    private boolean start(Turn turn) {
-        try {
-            threads.execute(() -> work(turn));
-            return true;
-        } catch (RuntimeException | Error noThread) {
-            synchronized (this) {
-                waiting.addFirst(turn.task);
-                withdraw(turn);
-            }
-            return false;
-        }
+        boolean started;
+        do {
+            started = start(next());
+        } while (started);
     }
 
     @Override
@@ -192,6 +186,7 @@ final class ServiceThreads extends AbstractExecutorService {
         List<Runnable> left = List.copyOf(waiting);
         isShutdown = true;
         waiting.clear();
+        timer.shutdownNow();
         threads.shutdownNow();
         return left;
     }

@@ -1,5 +1,6 @@
 package dev.grapevine.node;
 
+import java.util.concurrent.ThreadFactory;
 import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,18 +19,16 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class ServiceThreadsTest {
-    private static final Duration BRIEF = Duration.ofMillis(2);
-
     private final List<Throwable> escaped = new CopyOnWriteArrayList<>();
     private final List<Object> seen = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> release = new CompletableFuture<>();
 
     private ServiceThreads threads(int limit) {
-        return new ServiceThreads(1, BRIEF, limit, Duration.ofSeconds(1), task -> {
-            Thread thread = new Thread(task);
-            thread.setUncaughtExceptionHandler((failed, failure) -> escaped.add(failure));
-            return thread;
-        });
+        return threads(new ServiceThreads.Limits(1, Duration.ofMillis(1), limit), Thread::new);
+    }
+
+    private ServiceThreads threads(ServiceThreads.Limits limits, ThreadFactory factory) {
+        return new ServiceThreads(limits, Duration.ofSeconds(1), factory, (thread, failure) -> escaped.add(failure));
     }
 
     private void finish(ServiceThreads threads) throws InterruptedException {
@@ -70,7 +69,7 @@ class ServiceThreadsTest {
 
     @Test
     void briefTasksShareAThreadForEachProcessor() throws InterruptedException {
-        ServiceThreads threads = new ServiceThreads(2, Duration.ofHours(1), 64, Duration.ofSeconds(1), Thread::new);
+        ServiceThreads threads = threads(new ServiceThreads.Limits(2, Duration.ofHours(1), 64), Thread::new);
 
         IntStream.range(0, 100)
                 .forEach(task -> threads.execute(() -> {
@@ -96,20 +95,23 @@ class ServiceThreadsTest {
     }
 
     @Test
-    void aThreadThatCannotBeMadeCostsNoPlace() throws InterruptedException {
-        AtomicBoolean shortage = new AtomicBoolean(true);
-        ServiceThreads threads = new ServiceThreads(1, BRIEF, 1, Duration.ofSeconds(1), task -> {
+    void aThreadThatCannotBeMadeIsReportedAndCostsNeitherTaskNorPlace() throws InterruptedException {
+        OutOfMemoryError failure = new OutOfMemoryError("unable to create native thread");
+        AtomicBoolean shortage = new AtomicBoolean();
+        ServiceThreads threads = threads(new ServiceThreads.Limits(1, Duration.ofMillis(1), 1), task -> {
             if (shortage.getAndSet(false)) {
-                throw new OutOfMemoryError("unable to create native thread");
+                throw failure;
             }
             return new Thread(task);
         });
+        shortage.set(true);
 
-        assertThatThrownBy(() -> threads.execute(() -> seen.add(1))).isInstanceOf(OutOfMemoryError.class);
+        threads.execute(() -> seen.add(1));
         threads.execute(() -> seen.add(2));
-
         finish(threads);
-        assertThat(seen).containsExactly(2);
+
+        assertThat(escaped).containsExactly(failure);
+        assertThat(seen).containsExactly(1, 2);
     }
 
     @Test

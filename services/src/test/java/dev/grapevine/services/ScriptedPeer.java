@@ -15,7 +15,7 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.endorser.ApplicationChaincodes;
-import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.services.endorser.EndorserSettings;
 import dev.grapevine.state.CatchUpProgress;
 import java.nio.file.Path;

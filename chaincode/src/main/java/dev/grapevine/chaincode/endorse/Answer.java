@@ -48,6 +48,10 @@ public record Answer(
         return payload.isPresent() || response.getStatus() < ERROR;
     }
 
+    boolean isSuccess() {
+        return response.getStatus() < REFUSED;
+    }
+
     boolean isClientError() {
         return response.getStatus() >= REFUSED && response.getStatus() < ERROR;
     }

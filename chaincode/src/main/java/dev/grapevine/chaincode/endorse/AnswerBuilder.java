@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version of the chaincode, as endorsements name it
  */
-record AnswerBuilder(UnpackedProposal call, String version, OwnCollection ownCollection) {
+record AnswerBuilder(UnpackedProposal call, Purpose purpose, String version, OwnCollection ownCollection) {
     /** The version that all system chaincodes go by. */
     static final String SYSTEM_VERSION = "syscc";
 
@@ -45,7 +45,7 @@ record AnswerBuilder(UnpackedProposal call, String version, OwnCollection ownCol
 
     /** The answer of a system chaincode that reads and writes no state. */
     static Answer ofSystemChaincode(UnpackedProposal call, Response response) {
-        AnswerBuilder builder = new AnswerBuilder(call, SYSTEM_VERSION, new OwnCollection("", 0, 0));
+        AnswerBuilder builder = new AnswerBuilder(call, Purpose.ENDORSEMENT, SYSTEM_VERSION, new OwnCollection("", 0, 0));
         return builder.build(response, ByteString.EMPTY, ByteString.EMPTY, Optional.empty(), Optional.empty());
     }
 
@@ -56,6 +56,9 @@ record AnswerBuilder(UnpackedProposal call, String version, OwnCollection ownCol
                     + last.getPayload().toStringUtf8());
         }
         Response response = response(last.getPayload());
+        if (purpose == Purpose.EVALUATION && response.getStatus() < REFUSED) {
+            return new Answer(response, Optional.empty(), false, Optional.empty(), Optional.empty());
+        }
         if (channel == null || simulator == null) {
             return build(response, ByteString.EMPTY, ByteString.EMPTY, Optional.empty(), Optional.empty());
         }

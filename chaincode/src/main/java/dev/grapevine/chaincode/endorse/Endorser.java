@@ -33,12 +33,12 @@ public final class Endorser {
      *
      * @return fails with a {@link ProposalException} if the call itself is to fail
      */
-    public CompletableFuture<Answer> process(UnpackedProposal call) {
+    public CompletableFuture<Answer> process(UnpackedProposal call, Purpose purpose) {
         Executor lane = ports.lanes().get();
-        return CompletableFuture.completedFuture(call).thenComposeAsync(proposal -> begin(proposal, lane), lane);
+        return CompletableFuture.completedFuture(call).thenComposeAsync(proposal -> begin(proposal, purpose, lane), lane);
     }
 
-    private CompletableFuture<Answer> begin(UnpackedProposal call, Executor lane) {
+    private CompletableFuture<Answer> begin(UnpackedProposal call, Purpose purpose, Executor lane) {
         Optional<? extends EndorsingChannel> channel =
                 call.channel().isEmpty() ? Optional.empty() : ports.channels().apply(call.channel());
         if (channel.isEmpty() && !call.channel().isEmpty()) {
@@ -55,7 +55,7 @@ public final class Endorser {
                 requireRight(call);
             }
             long begun = System.nanoTime();
-            return simulate(call, channel.orElse(null), lane).thenApply(answer -> {
+            return simulate(call, purpose, channel.orElse(null), lane).thenApply(answer -> {
                 ports.metrics().answered(call, answer.isOfChaincode(), begun);
                 return answer;
             });
@@ -102,11 +102,11 @@ public final class Endorser {
     }
 
     private CompletableFuture<Answer> simulate(
-            UnpackedProposal call, @Nullable EndorsingChannel channel, Executor lane) {
+            UnpackedProposal call, Purpose purpose, @Nullable EndorsingChannel channel, Executor lane) {
         @Nullable Simulator simulator = channel == null ? null : new Simulator(channel.moment(), call.transactionId());
         Execution execution = new Execution(call, ports, chaincodes, lane);
         return CompletableFuture.completedFuture(execution)
-                .thenCompose(begun -> execute(begun, call, channel, simulator))
+                .thenCompose(begun -> execute(begun, call, purpose, channel, simulator))
                 .whenComplete((answer, failure) -> {
                     execution.close();
                     if (simulator != null) {
@@ -118,6 +118,7 @@ public final class Endorser {
     private CompletableFuture<Answer> execute(
             Execution execution,
             UnpackedProposal call,
+            Purpose purpose,
             @Nullable EndorsingChannel channel,
             @Nullable Simulator simulator) {
         Optional<InvokableChaincode> chaincode;
@@ -130,6 +131,7 @@ public final class Endorser {
         }
         AnswerBuilder builder = new AnswerBuilder(
                 call,
+                purpose,
                 chaincode.map(InvokableChaincode::version).orElse(AnswerBuilder.SYSTEM_VERSION),
                 ports.limits().ownCollection());
         String plugin = chaincode.map(InvokableChaincode::plugin).orElse(ChaincodeParameters.ENDORSEMENT_PLUGIN);
@@ -149,7 +151,7 @@ public final class Endorser {
 
     /** A definition may name an endorsement plugin that Go peers load; this peer has only the built-in plugin. */
     private Answer withPlugin(Answer answer, String plugin, UnpackedProposal call) {
-        if (answer.endorsed() && !plugin.equals(ChaincodeParameters.ENDORSEMENT_PLUGIN)) {
+        if (answer.isSuccess() && !plugin.equals(ChaincodeParameters.ENDORSEMENT_PLUGIN)) {
             ports.metrics().failed("endorser_endorsement_failures", call, "chaincodeerror", "false");
             return Answer.refusal("endorsing with plugin failed: plugin with name " + plugin
                     + " could not be used: plugin with name " + plugin + " wasn't found");

@@ -13,13 +13,13 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Finds chaincodes for transactions, once for each block: definition and approval take a dozen reads of the state. Safe from any thread. */
 final class KnownChaincodes {
-    /** The chaincodes that have been found in the state after so many blocks, with these packages. */
-    private record Known(long height, List<PackageId> installed, Map<String, InvokableChaincode> byName) {}
+    /** The chaincodes that have been found in one revision of the state, with these packages. */
+    private record Known(Object revision, List<PackageId> installed, Map<String, InvokableChaincode> byName) {}
 
     private final String mspId;
     private final InstalledPackages packages;
 
-    /** By the channel's object, not its name: a channel that is left and joined again may be another chain. */
+    /** A channel that has been left takes its entry with it. */
     private final Map<EndorsingChannel, Known> channels = new WeakHashMap<>();
 
     KnownChaincodes(String mspId, InstalledPackages packages) {
@@ -29,7 +29,7 @@ final class KnownChaincodes {
 
     /** As {@link InvokableChaincode#find}, with the same record in the transaction's results. */
     InvokableChaincode find(String name, EndorsingChannel channel, Simulator simulator) {
-        Known known = known(channel, simulator.moment().height());
+        Known known = known(channel, simulator.moment().revision());
         InvokableChaincode chaincode = known.byName().get(name);
         if (chaincode == null) {
             chaincode = InvokableChaincode.find(name, simulator, channel.name(), mspId, known.installed());
@@ -40,11 +40,11 @@ final class KnownChaincodes {
         return chaincode;
     }
 
-    private synchronized Known known(EndorsingChannel channel, long height) {
+    private synchronized Known known(EndorsingChannel channel, Object revision) {
         List<PackageId> installed = packages.ids();
         Known last = channels.get(channel);
-        if (last == null || last.height() != height || !last.installed().equals(installed)) {
-            last = new Known(height, installed, new ConcurrentHashMap<>());
+        if (last == null || !last.revision().equals(revision) || !last.installed().equals(installed)) {
+            last = new Known(revision, installed, new ConcurrentHashMap<>());
             channels.put(channel, last);
         }
         return last;

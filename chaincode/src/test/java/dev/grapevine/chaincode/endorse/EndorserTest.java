@@ -1,5 +1,8 @@
 package dev.grapevine.chaincode.endorse;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import static dev.grapevine.chaincode.OfflineEndorser.message;
 import static dev.grapevine.chaincode.OfflineEndorser.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,10 +89,38 @@ class EndorserTest {
                         "chaincode definition for 'foreign' at sequence 1 on channel 'handmade' has not yet been approved by this org");
     }
 
+    private Answer completed(Purpose purpose, Response response) {
+        CompletableFuture<Answer> answer = peer.propose(proposal("shop"), purpose);
+        say(ChaincodeMessage.Type.COMPLETED, response);
+        return answer.join();
+    }
+
     @Test
-    void nothingIsEndorsedForAnUnknownPlugin() {
+    void aChaincodeThatIsKnownGivesTheSameEndorsementUntilItsDefinitionChanges() {
+        Answer first = completed(Purpose.ENDORSEMENT, OK);
+        assertThat(completed(Purpose.ENDORSEMENT, OK)).isEqualTo(first);
+
+        peer.define("shop", "another");
+
+        assertThat(refusal(peer.propose(proposal("shop")))).endsWith("has not yet been approved by this org");
+    }
+
+    @Test
+    void anEvaluationHasOnlyItsResultAndAnErrorAllThatAnEndorsementHas() {
+        Response error = Response.newBuilder().setStatus(500).build();
+
+        Answer success = completed(Purpose.EVALUATION, OK);
+
+        assertThat(success.unsigned()).isEqualTo(ProposalResponse.newBuilder().setResponse(OK).build());
+        assertThat(success.endorsed()).isFalse();
+        assertThat(completed(Purpose.EVALUATION, error)).isEqualTo(completed(Purpose.ENDORSEMENT, error));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Purpose.class)
+    void nothingIsAnsweredForAnUnknownPlugin(Purpose purpose) {
         ChaincodeStream custom = peer.deploy("custom", "mine");
-        CompletableFuture<Answer> answer = peer.propose(proposal("custom"));
+        CompletableFuture<Answer> answer = peer.propose(proposal("custom"), purpose);
 
         custom.receive(message("custom", ChaincodeMessage.Type.COMPLETED, OK));
         peer.work();

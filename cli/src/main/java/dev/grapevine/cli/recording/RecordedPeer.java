@@ -1,5 +1,6 @@
 package dev.grapevine.cli.recording;
 
+import dev.grapevine.chaincode.endorse.Purpose;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
@@ -114,7 +115,7 @@ final class RecordedPeer {
                 Recording.parse(Recording.bytes(line.path("proposal")), SignedProposal.getDefaultInstance());
         CompletableFuture<Answer> answer = CompletableFuture.completedFuture(signed)
                 .thenApply(UnpackedProposal::unpack)
-                .thenCompose(endorser::process);
+                .thenCompose(call -> endorser.process(call, Purpose.ENDORSEMENT));
         while (!answer.isDone()) {
             if (!conversation.next()) {
                 List.copyOf(deadlines).forEach(Runnable::run);

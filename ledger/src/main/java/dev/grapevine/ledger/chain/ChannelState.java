@@ -34,6 +34,11 @@ public final class ChannelState {
         return store.savepoint();
     }
 
+    /** As {@link LedgerMoment#revision}, of the state as it is now. */
+    public Object revision() {
+        return store.revision();
+    }
+
     /** Why no block behind the {@link #savepoint} will ever be validated; empty if all is well. */
     public Optional<String> obstacle() {
         return Optional.ofNullable(obstacle.get());

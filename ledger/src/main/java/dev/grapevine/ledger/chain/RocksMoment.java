@@ -38,15 +38,20 @@ final class RocksMoment implements LedgerMoment {
     private static final int CHUNK_BYTES = 1 << 20;
 
     private final ChainStore chain;
+    private final Object build;
     private final Predicate<ByteString> metadataUsers;
     private final PrivateValues privateValues;
     private final RocksTables tables;
     private final Snapshot snapshot;
     private final long height;
 
-    /** @param metadataUsers which chaincodes have ever used metadata, now or after this moment */
-    RocksMoment(ChainStore chain, Predicate<ByteString> metadataUsers, PrivateValues privateValues) {
+    /**
+     * @param build as in {@link StateRevision}
+     * @param metadataUsers which chaincodes have ever used metadata, now or after this moment
+     */
+    RocksMoment(ChainStore chain, Object build, Predicate<ByteString> metadataUsers, PrivateValues privateValues) {
         this.chain = chain;
+        this.build = build;
         this.privateValues = privateValues;
         this.metadataUsers = metadataUsers;
         record Taken(RocksTables tables, Snapshot snapshot) {}
@@ -76,6 +81,11 @@ final class RocksMoment implements LedgerMoment {
     @Override
     public long height() {
         return height;
+    }
+
+    @Override
+    public Object revision() {
+        return new StateRevision(build, height);
     }
 
     @Override

@@ -59,6 +59,7 @@ public final class RocksStateStore implements StateStore {
 
     private volatile LongConsumer onCommit = height -> {};
     private volatile Savepoint savepoint;
+    private volatile Object build = new Object();
 
     /** Adds further effects of a block to the block's batch. */
     interface Companion {
@@ -250,9 +251,13 @@ public final class RocksStateStore implements StateStore {
         return places;
     }
 
+    StateRevision revision() {
+        return new StateRevision(build, savepoint.height());
+    }
+
     /** The state as it is now, to simulate transactions on. Close it. */
     LedgerMoment moment(PrivateValues privateValues) {
-        return new RocksMoment(chain, this::hasMetadata, privateValues);
+        return new RocksMoment(chain, build, this::hasMetadata, privateValues);
     }
 
     /**
@@ -267,6 +272,7 @@ public final class RocksStateStore implements StateStore {
         });
         withMetadata.clear();
         savepoint = Savepoint.NONE;
+        build = new Object();
     }
 
     @Override

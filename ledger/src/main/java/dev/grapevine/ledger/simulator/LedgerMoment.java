@@ -14,6 +14,11 @@ public interface LedgerMoment extends WorldState, AutoCloseable {
     /** Number of blocks that are worked in. */
     long height();
 
+    /** Equal for two moments of a channel only if their states are. Heights alone do not tell: a rebuild may correct a state. */
+    default Object revision() {
+        return height();
+    }
+
     /** The value of a private key; null if this peer has none. It may be older than the hash in the state. */
     @Nullable
     PrivateValue privateValue(Space collection, ByteString key);

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.chain;
 
+import dev.grapevine.ledger.simulator.LedgerMoment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -145,6 +146,8 @@ class ValidatingLedgerTest {
             assertThat(validated).hasSizeLessThan(60);
         }
 
+        Object revision = ledger.currentState().revision();
+
         ledger.rebuild(from);
 
         assertThat(ledger.settledHeight()).isEqualTo(60);
@@ -152,6 +155,9 @@ class ValidatingLedgerTest {
             assertThat(validated.take().number()).isEqualTo(number);
         }
         assertThat(ledger.state().orElseThrow().savepoint()).isEqualTo(before);
+        try (LedgerMoment moment = ledger.moment()) {
+            assertThat(moment.revision()).isEqualTo(ledger.currentState().revision()).isNotEqualTo(revision);
+        }
     }
 
     @Test

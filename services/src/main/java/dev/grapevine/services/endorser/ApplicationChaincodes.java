@@ -1,5 +1,6 @@
 package dev.grapevine.services.endorser;
 
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.proto.ChannelId;
 import java.util.List;
@@ -9,14 +10,6 @@ import org.hyperledger.fabric.protos.peer.ProposalResponse;
 
 /** The chaincodes of applications that run on this peer, and {@code _lifecycle}, which defines them. Safe from any thread. */
 public interface ApplicationChaincodes {
-
-    /** What a caller wants of a proposal. */
-    enum Purpose {
-        /** A signed answer for a transaction; private data is distributed first. */
-        ENDORSEMENT,
-        /** Only the result: nothing is signed or distributed. */
-        EVALUATION
-    }
 
     /** The chaincodes that can be invoked here in a channel, as other peers are told of them. */
     List<Chaincode> in(ChannelId channel);

@@ -9,7 +9,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;
-import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
+import dev.grapevine.chaincode.endorse.Purpose;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;

@@ -40,7 +40,7 @@ final class InvokableChaincodes {
         }
     }
 
-    private record Known(ServedChannel channel, long height, List<PackageId> packages, Listed listed) {}
+    private record Known(Object revision, List<PackageId> packages, Listed listed) {}
 
     private final ServedChannels channels;
     private final InstalledPackages packages;
@@ -77,15 +77,14 @@ final class InvokableChaincodes {
             return Listed.NONE;
         }
         try {
-            long height = channel.get().state().savepoint().height();
+            Object revision = channel.get().state().revision();
             Known last = known.get(id);
             if (last == null
-                    || last.channel() != channel.get()
-                    || last.height() != height
+                    || !last.revision().equals(revision)
                     || !last.packages().equals(installed)) {
                 try (LedgerMoment moment = channel.get().moment()) {
                     last = new Known(
-                            channel.get(), height, installed, Listed.of(InvokableChaincode.all(moment, mspId, installed)));
+                            revision, installed, Listed.of(InvokableChaincode.all(moment, mspId, installed)));
                 }
                 known.put(id, last);
             }

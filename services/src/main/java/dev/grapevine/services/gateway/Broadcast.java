@@ -1,20 +1,27 @@
 package dev.grapevine.services.gateway;
 
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.ManagedChannel;
+import dev.grapevine.comm.grpc.Reasons;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import static org.hyperledger.fabric.protos.common.Status.SUCCESS;
+
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
-import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
 
-/**
- * Hands a transaction to one ordering node.
- *
- * @param patience for one ordering node
- */
-record Broadcast(RemoteCalls calls, Duration patience) {
+/** Hands a transaction to one ordering node. Safe from any thread. */
+final class Broadcast {
     /** Fabric's words of a BFT node that has the transaction from another ordering node already. */
     private static final String KNOWN = "failed to submit request: request already exists";
+
+    private static final Status GONE = Status.CANCELLED.withDescription("the client has gone");
+    private static final Status LATE =
+            Status.DEADLINE_EXCEEDED.withDescription("no answer within peer.gateway.broadcastTimeout");
 
     private static final int CLIENT_ERRORS = 400;
     private static final int SERVER_ERRORS = 500;
@@ -26,17 +33,95 @@ record Broadcast(RemoteCalls calls, Duration patience) {
      */
     record Outcome(boolean accepted, boolean refused, ErrorDetail detail) {}
 
-    /** Never fails; the outcome says what went wrong. */
+    private final Connections connections;
+    private final RecentFailures failures;
+    private final Duration patience;
+    private final IdleStreams idle = new IdleStreams();
+
+    /** @param patience for one ordering node, connecting included */
+    Broadcast(Connections connections, RecentFailures failures, Duration patience) {
+        this.connections = connections;
+        this.failures = failures;
+        this.patience = patience;
+    }
+
+    /**
+     * Gives up when the {@linkplain Context#current() context} ends, and completes in that context, on a thread that must not wait. Never fails; the
+     * outcome says what went wrong.
+     */
     CompletableFuture<Outcome> send(RemoteNode orderer, Envelope transaction) {
-        return calls.ask(orderer, AtomicBroadcastGrpc.getBroadcastMethod(), transaction, patience)
-                .handle((response, failure) -> failure == null
-                        ? outcome(orderer, response)
-                        : new Outcome(false, false, orderer.detail(GatewayErrors.describe(failure))));
+        Handover handover = new Handover(orderer, transaction);
+        return handover.attempt(true)
+                .handleAsync(
+                        (response, failure) -> failure == null
+                                ? outcome(orderer, response)
+                                : new Outcome(false, false, orderer.detail(GatewayErrors.describe(failure))),
+                        handover.client.fixedContextExecutor(Runnable::run));
+    }
+
+    /** One transaction on its way to one node. */
+    private final class Handover {
+        private final RemoteNode orderer;
+        private final Envelope transaction;
+        private final Context client = Context.current();
+        private final long deadline = System.nanoTime() + patience.toNanos();
+
+        Handover(RemoteNode orderer, Envelope transaction) {
+            this.orderer = orderer;
+            this.transaction = transaction;
+        }
+
+        /** @param mayRepeat whether a connection that has broken since its last use is made anew */
+        CompletableFuture<BroadcastResponse> attempt(boolean mayRepeat) {
+            ManagedChannel connection;
+            try {
+                connection = connections.to(orderer);
+            } catch (IllegalArgumentException useless) {
+                return CompletableFuture.failedFuture(
+                        GatewayErrors.of(Status.Code.UNAVAILABLE, String.valueOf(useless.getMessage())));
+            }
+            return exchange(connection).exceptionallyCompose(failure -> {
+                Status status = Status.fromThrowable(failure);
+                boolean isUnavailable = status.getCode() == Status.Code.UNAVAILABLE;
+                if (isUnavailable || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                    connections.drop(orderer, connection);
+                    failures.note(orderer, Reasons.of(status));
+                }
+                return mayRepeat && isUnavailable ? attempt(false) : CompletableFuture.failedFuture(failure);
+            });
+        }
+
+        private CompletableFuture<BroadcastResponse> exchange(ManagedChannel connection) {
+            if (client.isCancelled()) {
+                return CompletableFuture.failedFuture(GONE.asRuntimeException());
+            }
+            BroadcastStream stream = idle.take(connection).orElseGet(() -> BroadcastStream.over(connection));
+            CompletableFuture<BroadcastResponse> answer = stream.send(transaction);
+            Context.CancellationListener whenGone = gone -> answer.completeExceptionally(GONE.asRuntimeException());
+            client.addListener(whenGone, Runnable::run);
+            return answer.orTimeout(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+                    .handle((response, failure) -> {
+                        client.removeListener(whenGone);
+                        if (failure != null) {
+                            stream.cancel();
+                            throw (failure instanceof TimeoutException ? LATE : Status.fromThrowable(failure))
+                                    .asRuntimeException();
+                        }
+                        failures.forget(orderer);
+                        // Fabric's nodes end a stream on which they have refused a transaction.
+                        if (response.getStatus() == SUCCESS) {
+                            idle.keep(connection, stream);
+                        } else {
+                            stream.cancel();
+                        }
+                        return response;
+                    });
+        }
     }
 
     private static Outcome outcome(RemoteNode orderer, BroadcastResponse response) {
         int status = response.getStatusValue();
-        boolean accepted = response.getStatus() == org.hyperledger.fabric.protos.common.Status.SUCCESS
+        boolean accepted = response.getStatus() == SUCCESS
                 || response.getInfo().equals(KNOWN);
         return new Outcome(
                 accepted,

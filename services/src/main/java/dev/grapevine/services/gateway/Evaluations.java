@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.VisiblePeer;
-import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import io.grpc.Context;
 import io.grpc.Status.Code;

@@ -8,7 +8,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
-import dev.grapevine.services.endorser.ApplicationChaincodes.Purpose;
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.services.endorser.EndorserService;
 import java.time.Duration;
 import java.util.List;

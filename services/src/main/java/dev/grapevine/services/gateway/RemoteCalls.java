@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Asks another node one thing: sends one request and takes one answer, whether its method has streams or not. */
+/** Asks another peer one thing: sends one request and takes one answer. */
 record RemoteCalls(Connections connections, RecentFailures failures, IncomingAnswers coming) {
     private static final String TOO_LARGE = "there is no room for its answer";
 

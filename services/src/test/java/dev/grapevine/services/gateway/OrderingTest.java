@@ -1,5 +1,7 @@
 package dev.grapevine.services.gateway;
 
+import io.grpc.Context;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,6 +43,11 @@ class OrderingTest {
             Duration.ofSeconds(5));
     private final List<Loopback> servers = new ArrayList<>();
     private final List<Envelope> received = new ArrayList<>();
+    private final List<StreamObserver<BroadcastResponse>> streams = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Boolean> firstReceived = new CompletableFuture<>();
+
+    /** How the gateway has ended its first stream: true for good order. */
+    private final CompletableFuture<Boolean> firstEnd = new CompletableFuture<>();
 
     @AfterEach
     void close() {
@@ -61,12 +68,14 @@ class OrderingTest {
 
         @Override
         public StreamObserver<Envelope> broadcast(StreamObserver<BroadcastResponse> client) {
+            streams.add(client);
             return new StreamObserver<>() {
                 @Override
                 public void onNext(Envelope envelope) {
                     synchronized (received) {
                         received.add(envelope);
                     }
+                    firstReceived.complete(true);
                     if (status != Status.UNKNOWN) {
                         client.onNext(BroadcastResponse.newBuilder()
                                 .setStatus(status)
@@ -77,11 +86,12 @@ class OrderingTest {
 
                 @Override
                 public void onError(Throwable failure) {
-                    // The gateway has given up.
+                    firstEnd.complete(false);
                 }
 
                 @Override
                 public void onCompleted() {
+                    firstEnd.complete(true);
                     if (status != Status.UNKNOWN) {
                         client.onCompleted();
                     }
@@ -109,9 +119,7 @@ class OrderingTest {
     private CompletableFuture<SubmitResponse> order(boolean needsQuorum, RemoteNode... nodes) {
         RecentFailures failures = new RecentFailures();
         return new Ordering(
-                        new Broadcast(
-                                new RemoteCalls(connections, failures, IncomingAnswers.ofProcess()),
-                                Duration.ofMinutes(1)),
+                        new Broadcast(connections, failures, Duration.ofMinutes(1)),
                         failures)
                 .order(new OrderingService(List.of(nodes), needsQuorum), TRANSACTION);
     }
@@ -188,9 +196,8 @@ class OrderingTest {
         RemoteNode frozen = orderer(Status.UNKNOWN, "");
         RemoteNode good = orderer(Status.SUCCESS, "");
         RecentFailures failures = new RecentFailures();
-        RemoteCalls calls = new RemoteCalls(connections, failures, IncomingAnswers.ofProcess());
 
-        Broadcast.Outcome outcome = new Broadcast(calls, Duration.ofMillis(300))
+        Broadcast.Outcome outcome = new Broadcast(connections, failures, Duration.ofMillis(300))
                 .send(frozen, TRANSACTION)
                 .join();
         List<RemoteNode> order = failures.last(List.of(frozen, good), RemoteNode::address);
@@ -198,5 +205,54 @@ class OrderingTest {
         assertThat(outcome.accepted()).isFalse();
         assertThat(outcome.detail().getMessage()).contains("DEADLINE_EXCEEDED");
         assertThat(order).containsExactly(good, frozen);
+    }
+
+    private Broadcast broadcast() {
+        return new Broadcast(connections, new RecentFailures(), Duration.ofMinutes(1));
+    }
+
+    @Test
+    void transactionsInARowShareStreamsWhichOutliveTheirClientsAndEndInGoodOrder() throws Exception {
+        RemoteNode good = orderer(Status.SUCCESS, "");
+        Broadcast broadcast = broadcast();
+
+        for (int sent = 0; sent < 20; sent++) {
+            try (Context.CancellableContext client = Context.current().withCancellation()) {
+                assertThat(client.call(() -> broadcast.send(good, TRANSACTION)).join().accepted()).isTrue();
+            }
+        }
+
+        assertThat(received).hasSize(20);
+        assertThat(streams).hasSizeLessThan(20);
+        assertThat(firstEnd.join()).isTrue();
+    }
+
+    @Test
+    void aStreamThatTheNodeHasEndedMeanwhileCostsNoTransaction() throws Exception {
+        RemoteNode good = orderer(Status.SUCCESS, "");
+        Broadcast broadcast = broadcast();
+        broadcast.send(good, TRANSACTION).join();
+
+        streams.get(0).onCompleted();
+
+        assertThat(broadcast.send(good, TRANSACTION).join().accepted()).isTrue();
+    }
+
+    @Test
+    void aClientThatHasGoneEndsItsStreamAndIsNoFaultOfTheNode() throws Exception {
+        RemoteNode frozen = orderer(Status.UNKNOWN, "");
+        RemoteNode good = orderer(Status.SUCCESS, "");
+        RecentFailures failures = new RecentFailures();
+        Broadcast broadcast = new Broadcast(connections, failures, Duration.ofMinutes(1));
+        CompletableFuture<Broadcast.Outcome> outcome;
+
+        try (Context.CancellableContext client = Context.current().withCancellation()) {
+            outcome = client.call(() -> broadcast.send(frozen, TRANSACTION));
+            firstReceived.join();
+        }
+
+        assertThat(outcome.join().detail().getMessage()).contains("the client has gone");
+        assertThat(firstEnd.join()).isFalse();
+        assertThat(failures.last(List.of(frozen, good), RemoteNode::address)).containsExactly(frozen, good);
     }
 }

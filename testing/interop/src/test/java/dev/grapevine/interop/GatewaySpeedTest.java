@@ -30,6 +30,7 @@ class GatewaySpeedTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Duration TURN = Duration.parse(System.getProperty("interop.turn", "PT5S"));
     private static final Duration WARM_UP = Duration.parse(System.getProperty("interop.warm", TURN.toString()));
+    private static final Duration GLIMPSE = Duration.ofMillis(500);
     private static final int TURNS = 3;
     private static final int TOGETHER = 32;
     private static final int BLOCK = 100;
@@ -48,9 +49,7 @@ class GatewaySpeedTest {
             Map<LabPeer, Pace> paces = new LinkedHashMap<>();
             paces.put(node, pace(node));
             paces.put(network.peer1(), pace(network.peer1()));
-            try (GatewayConnection connection = connect(node)) {
-                pace(node).warmUp(connection.network(), WARM_UP, TOGETHER);
-            }
+            warmUp(network, node);
             for (int turn = 0; turn < TURNS; turn++) {
                 paces.forEach((peer, pace) -> {
                     FabricNetwork.awaitHeight(SOON, node.height(), network.goPeers());
@@ -68,6 +67,17 @@ class GatewaySpeedTest {
         return Boolean.getBoolean("interop.forward")
                 ? List.of(network.peer0(), network.peer0OfOrg2())
                 : List.of(network.peer0(), network.peer0OfOrg2(), network.peer1(), node);
+    }
+
+    /** Over several connections and with every kind of call, since a virtual machine compiles anew what meets a new case. */
+    private static void warmUp(FabricNetwork network, GrapevineNode node) {
+        for (int round = 0; round < TURNS; round++) {
+            try (GatewayConnection connection = connect(node)) {
+                pace(node).warmUp(connection.network(), WARM_UP.dividedBy(TURNS), TOGETHER);
+            }
+            FabricNetwork.awaitHeight(SOON, node.height(), network.goPeers());
+            List.of(node, network.peer1()).forEach(peer -> measure(peer, pace(peer), GLIMPSE));
+        }
     }
 
     private static GatewayConnection connect(LabPeer peer) {

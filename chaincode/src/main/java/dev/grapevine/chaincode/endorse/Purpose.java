@@ -1,0 +1,10 @@
+package dev.grapevine.chaincode.endorse;
+
+/** What a caller wants of a proposal. */
+public enum Purpose {
+    /** A signed answer for a transaction; private data is distributed first. */
+    ENDORSEMENT,
+
+    /** Only the result: nothing is signed or distributed, and a success comes without its reads and writes. */
+    EVALUATION
+}
