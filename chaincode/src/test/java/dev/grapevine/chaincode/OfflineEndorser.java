@@ -1,6 +1,5 @@
 package dev.grapevine.chaincode;
 
-import dev.grapevine.chaincode.endorse.Purpose;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
@@ -18,6 +17,7 @@ import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;

@@ -1,14 +1,14 @@
 package dev.grapevine.node;
 
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.Deque;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -157,7 +157,8 @@ final class ServiceThreads extends AbstractExecutorService {
     private void watch() {
         if (!isWatched && !waiting.isEmpty() && running < limits.all()) {
             isWatched = true;
-            Future<?> unused = timer.schedule(this::look, LOOK_AFTER * limits.brief().toNanos(), TimeUnit.NANOSECONDS);
+            Future<?> unused =
+                    timer.schedule(this::look, LOOK_AFTER * limits.brief().toNanos(), TimeUnit.NANOSECONDS);
         }
         if (isShutdown && waiting.isEmpty() && running == 0) {
             timer.shutdownNow();

@@ -2,6 +2,7 @@ package dev.grapevine.services;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.discovery.NetworkMember;
@@ -15,7 +16,6 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.endorser.ApplicationChaincodes;
-import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.services.endorser.EndorserSettings;
 import dev.grapevine.state.CatchUpProgress;
 import java.nio.file.Path;

@@ -45,7 +45,8 @@ record AnswerBuilder(UnpackedProposal call, Purpose purpose, String version, Own
 
     /** The answer of a system chaincode that reads and writes no state. */
     static Answer ofSystemChaincode(UnpackedProposal call, Response response) {
-        AnswerBuilder builder = new AnswerBuilder(call, Purpose.ENDORSEMENT, SYSTEM_VERSION, new OwnCollection("", 0, 0));
+        AnswerBuilder builder =
+                new AnswerBuilder(call, Purpose.ENDORSEMENT, SYSTEM_VERSION, new OwnCollection("", 0, 0));
         return builder.build(response, ByteString.EMPTY, ByteString.EMPTY, Optional.empty(), Optional.empty());
     }
 

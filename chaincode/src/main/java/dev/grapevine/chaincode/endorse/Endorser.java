@@ -35,7 +35,8 @@ public final class Endorser {
      */
     public CompletableFuture<Answer> process(UnpackedProposal call, Purpose purpose) {
         Executor lane = ports.lanes().get();
-        return CompletableFuture.completedFuture(call).thenComposeAsync(proposal -> begin(proposal, purpose, lane), lane);
+        return CompletableFuture.completedFuture(call)
+                .thenComposeAsync(proposal -> begin(proposal, purpose, lane), lane);
     }
 
     private CompletableFuture<Answer> begin(UnpackedProposal call, Purpose purpose, Executor lane) {

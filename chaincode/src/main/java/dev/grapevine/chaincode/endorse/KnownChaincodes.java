@@ -43,7 +43,9 @@ final class KnownChaincodes {
     private synchronized Known known(EndorsingChannel channel, Object revision) {
         List<PackageId> installed = packages.ids();
         Known last = channels.get(channel);
-        if (last == null || !last.revision().equals(revision) || !last.installed().equals(installed)) {
+        if (last == null
+                || !last.revision().equals(revision)
+                || !last.installed().equals(installed)) {
             last = new Known(revision, installed, new ConcurrentHashMap<>());
             channels.put(channel, last);
         }

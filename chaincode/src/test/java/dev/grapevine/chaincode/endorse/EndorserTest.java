@@ -1,8 +1,5 @@
 package dev.grapevine.chaincode.endorse;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import static dev.grapevine.chaincode.OfflineEndorser.message;
 import static dev.grapevine.chaincode.OfflineEndorser.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,6 +24,7 @@ import org.hyperledger.fabric.protos.peer.ChaincodeSpec;
 import org.hyperledger.fabric.protos.peer.GetState;
 import org.hyperledger.fabric.protos.peer.GetStateByRange;
 import org.hyperledger.fabric.protos.peer.GetStateMultiple;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.PutState;
 import org.hyperledger.fabric.protos.peer.QueryMetadata;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
@@ -36,6 +34,8 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The cases that no recording has: refusals of the peer itself, and chaincodes that want too much. After each test nothing is held any more. */
 class EndorserTest {
@@ -111,7 +111,8 @@ class EndorserTest {
 
         Answer success = completed(Purpose.EVALUATION, OK);
 
-        assertThat(success.unsigned()).isEqualTo(ProposalResponse.newBuilder().setResponse(OK).build());
+        assertThat(success.unsigned())
+                .isEqualTo(ProposalResponse.newBuilder().setResponse(OK).build());
         assertThat(success.endorsed()).isFalse();
         assertThat(completed(Purpose.EVALUATION, error)).isEqualTo(completed(Purpose.ENDORSEMENT, error));
     }

@@ -1,6 +1,5 @@
 package dev.grapevine.cli.recording;
 
-import dev.grapevine.chaincode.endorse.Purpose;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
@@ -13,6 +12,7 @@ import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;

@@ -11,10 +11,10 @@ import java.util.function.BooleanSupplier;
 /**
  * Decides where a call is served: gossip on Netty's threads, other services on their own.
  *
- * <p>The start of a unary call only asks for the request. It stays on Netty's thread, which spares two thread switches, unless all threads
- * of the services are busy: then the request is not asked for yet, and flow control keeps it off the heap.
+ * <p>The start of a unary call only asks for the request. It stays on Netty's thread, which spares two thread switches, unless the services
+ * have more tasks than threads: then the request is not asked for yet, and flow control keeps it off the heap.
  *
- * @param hasRoom whether {@code services} would begin a task at once
+ * @param hasRoom whether {@code services} would begin a task within moments
  */
 public record CallThreads(Executor services, BooleanSupplier hasRoom) implements ServerCallExecutorSupplier {
     @Override

@@ -159,7 +159,8 @@ public final class SignatureProvider {
     }
 
     /** Checks ECDSA signatures of one key, which was read once. */
-    private record EcdsaVerifier(Verification verification, PublicKey key, BigInteger order) implements PayloadVerifier {
+    private record EcdsaVerifier(Verification verification, PublicKey key, BigInteger order)
+            implements PayloadVerifier {
         @Override
         public boolean verify(ByteString signature, ByteString payload) {
             Optional<EcdsaSignature> parsed = EcdsaSignature.parse(signature);

@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.sign;
 
-import java.nio.ByteBuffer;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Sha256;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.security.PublicKey;

@@ -1,6 +1,5 @@
 package dev.grapevine.crypto.sign;
 
-import net.jqwik.api.constraints.IntRange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -9,6 +8,7 @@ import java.math.BigInteger;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.BigRange;
+import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,7 +66,9 @@ class EcdsaSignatureTest {
 
     @Property(tries = 300)
     void theCanonicalFormIsTheSameWhateverFollowedTheNumbers(
-            @ForAll @IntRange(max = 600) int rBits, @ForAll @IntRange(max = 600) int sBits, @ForAll @IntRange(max = 3) int trailing) {
+            @ForAll @IntRange(max = 600) int rBits,
+            @ForAll @IntRange(max = 600) int sBits,
+            @ForAll @IntRange(max = 3) int trailing) {
         EcdsaSignature signature = new EcdsaSignature(BigInteger.ONE.shiftLeft(rBits), BigInteger.ONE.shiftLeft(sBits));
         ByteString received = signature.toDer().concat(ByteString.copyFrom(new byte[trailing]));
 

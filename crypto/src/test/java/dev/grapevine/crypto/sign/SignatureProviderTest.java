@@ -1,16 +1,16 @@
 package dev.grapevine.crypto.sign;
 
-import java.security.Provider;
-import dev.grapevine.proto.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.PayloadSigner;
 import dev.grapevine.proto.PayloadVerifier;
+import dev.grapevine.proto.Sha256;
 import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.Provider;
 import java.security.Security;
 import java.security.spec.ECGenParameterSpec;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
@@ -67,7 +67,8 @@ class SignatureProviderTest {
         Provider withoutDigests = new BouncyCastleProvider();
         withoutDigests.remove("Signature.NONEwithECDSA");
         KeyPair pair = ec("P-256");
-        ByteString signature = provider.signer(pair.getPrivate(), HashFamily.SHA2).sign(MESSAGE);
+        ByteString signature =
+                provider.signer(pair.getPrivate(), HashFamily.SHA2).sign(MESSAGE);
 
         PayloadVerifier verifier = SignatureProvider.of(withoutDigests).verifier(pair.getPublic(), HashFamily.SHA2);
 

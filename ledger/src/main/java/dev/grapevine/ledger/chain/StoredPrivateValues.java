@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.chain;
 
-import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -8,6 +7,7 @@ import dev.grapevine.ledger.simulator.PrivateCursor;
 import dev.grapevine.ledger.simulator.PrivateValue;
 import dev.grapevine.ledger.simulator.PrivateValues;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.Sha256;

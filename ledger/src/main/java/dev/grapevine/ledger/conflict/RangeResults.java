@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.conflict;
 
-import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.RangeQuery;
 import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;

@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.endorsement;
 
-import dev.grapevine.proto.Sha256;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.Msps;
 import dev.grapevine.crypto.msp.Identity;
@@ -9,6 +8,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.simulator;
 
-import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyOrder;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.simulator;
 
-import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.state.KeyOrder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.simulator;
 
-import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.Sha256;
@@ -29,8 +29,7 @@ public final class Simulator implements AutoCloseable {
 
     private final LedgerMoment moment;
     private final String transactionId;
-    private final NavigableMap<ByteString, NamespaceRecord> namespaces =
-            new TreeMap<>(KeyOrder.BYTES);
+    private final NavigableMap<ByteString, NamespaceRecord> namespaces = new TreeMap<>(KeyOrder.BYTES);
 
     private boolean hasWritten;
     private boolean hasPaged;

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.update;
 
-import dev.grapevine.ledger.state.KeyOrder;
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.chain;
 
-import dev.grapevine.ledger.simulator.LedgerMoment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -9,6 +8,7 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -156,7 +156,9 @@ class ValidatingLedgerTest {
         }
         assertThat(ledger.state().orElseThrow().savepoint()).isEqualTo(before);
         try (LedgerMoment moment = ledger.moment()) {
-            assertThat(moment.revision()).isEqualTo(ledger.currentState().revision()).isNotEqualTo(revision);
+            assertThat(moment.revision())
+                    .isEqualTo(ledger.currentState().revision())
+                    .isNotEqualTo(revision);
         }
     }
 

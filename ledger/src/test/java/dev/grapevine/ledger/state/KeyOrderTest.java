@@ -15,6 +15,7 @@ class KeyOrderTest {
         ByteString other = ByteString.copyFrom(common).concat(ByteString.copyFrom(otherEnd));
 
         assertThat(Integer.signum(KeyOrder.BYTES.compare(one, other)))
-                .isEqualTo(Integer.signum(ByteString.unsignedLexicographicalComparator().compare(one, other)));
+                .isEqualTo(Integer.signum(
+                        ByteString.unsignedLexicographicalComparator().compare(one, other)));
     }
 }

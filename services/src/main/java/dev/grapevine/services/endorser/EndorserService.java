@@ -2,6 +2,7 @@ package dev.grapevine.services.endorser;
 
 import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.endorse.Answer;
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.SigningIdentity;
@@ -9,7 +10,6 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;
-import dev.grapevine.chaincode.endorse.Purpose;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;

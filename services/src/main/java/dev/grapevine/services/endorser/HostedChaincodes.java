@@ -11,6 +11,7 @@ import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.PackageFolder;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
 import dev.grapevine.chaincode.proposal.Access;
@@ -22,7 +23,6 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
-import dev.grapevine.chaincode.endorse.Purpose;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -120,7 +120,8 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
 
     @Override
     public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
-        CompletableFuture<Answer> answer = endorser.process(proposal, purpose).thenApply(given -> explain(given, proposal));
+        CompletableFuture<Answer> answer =
+                endorser.process(proposal, purpose).thenApply(given -> explain(given, proposal));
         return (purpose == Purpose.EVALUATION
                         ? answer.thenApply(Answer::unsigned)
                         : answer.thenCompose(given -> distribute(given, proposal))

@@ -36,7 +36,8 @@ final class InvokableChaincodes {
                             .setName(chaincode.name())
                             .setVersion(Long.toString(chaincode.sequence()))
                             .build());
-            return new Listed(chaincodes, Stream.concat(announced, Stream.of(LIFECYCLE)).toList());
+            return new Listed(
+                    chaincodes, Stream.concat(announced, Stream.of(LIFECYCLE)).toList());
         }
     }
 
@@ -83,8 +84,7 @@ final class InvokableChaincodes {
                     || !last.revision().equals(revision)
                     || !last.packages().equals(installed)) {
                 try (LedgerMoment moment = channel.get().moment()) {
-                    last = new Known(
-                            revision, installed, Listed.of(InvokableChaincode.all(moment, mspId, installed)));
+                    last = new Known(revision, installed, Listed.of(InvokableChaincode.all(moment, mspId, installed)));
                 }
                 known.put(id, last);
             }

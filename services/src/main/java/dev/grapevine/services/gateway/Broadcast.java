@@ -1,15 +1,15 @@
 package dev.grapevine.services.gateway;
 
-import io.grpc.Context;
-import io.grpc.Status;
-import io.grpc.ManagedChannel;
-import dev.grapevine.comm.grpc.Reasons;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import static org.hyperledger.fabric.protos.common.Status.SUCCESS;
 
+import dev.grapevine.comm.grpc.Reasons;
+import io.grpc.Context;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
@@ -121,8 +121,7 @@ final class Broadcast {
 
     private static Outcome outcome(RemoteNode orderer, BroadcastResponse response) {
         int status = response.getStatusValue();
-        boolean accepted = response.getStatus() == SUCCESS
-                || response.getInfo().equals(KNOWN);
+        boolean accepted = response.getStatus() == SUCCESS || response.getInfo().equals(KNOWN);
         return new Outcome(
                 accepted,
                 status >= CLIENT_ERRORS && status < SERVER_ERRORS,

@@ -2,10 +2,10 @@ package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.VisiblePeer;
-import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import io.grpc.Context;
 import io.grpc.Status.Code;

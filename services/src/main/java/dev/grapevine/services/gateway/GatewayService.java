@@ -39,7 +39,9 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         PlanCache plans = new PlanCache(ports.planner(), ports.clock());
         this.endorsing = new Endorsements(gate, directory, plans, proposals, own.node(), ports.executor());
         this.submissions = new Submissions(
-                ports.channels(), new Ordering(new Broadcast(ports.connections(), failures, timeouts.broadcast()), failures), overrides);
+                ports.channels(),
+                new Ordering(new Broadcast(ports.connections(), failures, timeouts.broadcast()), failures),
+                overrides);
         this.statuses = new CommitStatuses(ports.channels());
         this.events = new ChaincodeEvents(ports.channels(), ports.executor(), ports.clock());
     }

@@ -1,7 +1,7 @@
 package dev.grapevine.services.gateway;
 
-import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.chaincode.endorse.Purpose;
+import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import io.grpc.Context;
 import java.time.Duration;

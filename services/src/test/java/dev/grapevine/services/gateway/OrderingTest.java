@@ -1,7 +1,5 @@
 package dev.grapevine.services.gateway;
 
-import io.grpc.Context;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.Loopback;
+import io.grpc.Context;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
@@ -118,9 +118,7 @@ class OrderingTest {
 
     private CompletableFuture<SubmitResponse> order(boolean needsQuorum, RemoteNode... nodes) {
         RecentFailures failures = new RecentFailures();
-        return new Ordering(
-                        new Broadcast(connections, failures, Duration.ofMinutes(1)),
-                        failures)
+        return new Ordering(new Broadcast(connections, failures, Duration.ofMinutes(1)), failures)
                 .order(new OrderingService(List.of(nodes), needsQuorum), TRANSACTION);
     }
 
@@ -218,7 +216,10 @@ class OrderingTest {
 
         for (int sent = 0; sent < 20; sent++) {
             try (Context.CancellableContext client = Context.current().withCancellation()) {
-                assertThat(client.call(() -> broadcast.send(good, TRANSACTION)).join().accepted()).isTrue();
+                assertThat(client.call(() -> broadcast.send(good, TRANSACTION))
+                                .join()
+                                .accepted())
+                        .isTrue();
             }
         }
 
