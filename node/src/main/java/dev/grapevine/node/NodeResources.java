@@ -45,8 +45,7 @@ public final class NodeResources implements AutoCloseable {
         this.services = new ServiceThreads(
                 new ServiceThreads.Limits(Runtime.getRuntime().availableProcessors(), BRIEF_TASK, MAX_SERVICE_THREADS),
                 IDLE,
-                daemons("grapevine-service"),
-                memory);
+                daemons("grapevine-service"));
     }
 
     private ThreadFactory daemons(String name) {

@@ -13,7 +13,10 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs tasks in the order in which they come, on as few threads as keep the processors busy. Most tasks take microseconds, less than waking a
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * turn: one client would keep all of them alive, and meet each with a cold cache.
  */
 final class ServiceThreads extends AbstractExecutorService {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceThreads.class);
+
     /** While tasks wait and none comes or ends, the running ones are looked at after so many times {@link Limits#brief}. */
     private static final int LOOK_AFTER = 4;
 
@@ -46,7 +51,6 @@ final class ServiceThreads extends AbstractExecutorService {
     }
 
     private final Limits limits;
-    private final Thread.UncaughtExceptionHandler faults;
     private final ThreadPoolExecutor threads;
     private final ScheduledThreadPoolExecutor timer;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -54,17 +58,14 @@ final class ServiceThreads extends AbstractExecutorService {
     /** The running tasks that are taken to use a processor, the oldest first. */
     private final Queue<Turn> fresh = new ArrayDeque<>();
 
+    private final AtomicBoolean lacksThreads = new AtomicBoolean();
     private int running;
     private boolean isWatched;
     private boolean isShutdown;
 
-    /**
-     * @param idle a thread without a task ends after this time
-     * @param faults told what escapes a task, and why a thread cannot be made
-     */
-    ServiceThreads(Limits limits, Duration idle, ThreadFactory factory, Thread.UncaughtExceptionHandler faults) {
+    /** @param idle a thread without a task ends after this time */
+    ServiceThreads(Limits limits, Duration idle, ThreadFactory factory) {
         this.limits = limits;
-        this.faults = faults;
         this.threads = new ThreadPoolExecutor(
                 0, Integer.MAX_VALUE, idle.toNanos(), TimeUnit.NANOSECONDS, new SynchronousQueue<>(), factory);
         this.timer = new ScheduledThreadPoolExecutor(1, factory, new ThreadPoolExecutor.DiscardPolicy());
@@ -116,10 +117,15 @@ final class ServiceThreads extends AbstractExecutorService {
         }
         try {
             threads.execute(() -> work(turn));
+            lacksThreads.set(false);
             return true;
         } catch (RuntimeException | Error noThread) {
             putBack(turn);
-            faults.uncaughtException(Thread.currentThread(), noThread);
+            if (!lacksThreads.getAndSet(true)) {
+                LOG.warn(
+                        "no thread can be made, so calls wait; raise the limit of processes or of memory: {}",
+                        noThread.toString());
+            }
             return false;
         }
     }
@@ -135,7 +141,7 @@ final class ServiceThreads extends AbstractExecutorService {
             try {
                 turn.task.run();
             } catch (Throwable failure) {
-                faults.uncaughtException(Thread.currentThread(), failure);
+                Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), failure);
             }
             // A cancelled task leaves its thread interrupted, which must not end the next task.
             boolean unused = Thread.interrupted();

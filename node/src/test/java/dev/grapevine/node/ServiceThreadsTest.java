@@ -28,7 +28,11 @@ class ServiceThreadsTest {
     }
 
     private ServiceThreads threads(ServiceThreads.Limits limits, ThreadFactory factory) {
-        return new ServiceThreads(limits, Duration.ofSeconds(1), factory, (thread, failure) -> escaped.add(failure));
+        return new ServiceThreads(limits, Duration.ofSeconds(1), task -> {
+            Thread thread = factory.newThread(task);
+            thread.setUncaughtExceptionHandler((failed, failure) -> escaped.add(failure));
+            return thread;
+        });
     }
 
     private void finish(ServiceThreads threads) throws InterruptedException {
@@ -95,12 +99,11 @@ class ServiceThreadsTest {
     }
 
     @Test
-    void aThreadThatCannotBeMadeIsReportedAndCostsNeitherTaskNorPlace() throws InterruptedException {
-        OutOfMemoryError failure = new OutOfMemoryError("unable to create native thread");
+    void aThreadThatCannotBeMadeCostsNeitherTaskNorPlace() throws InterruptedException {
         AtomicBoolean shortage = new AtomicBoolean();
         ServiceThreads threads = threads(new ServiceThreads.Limits(1, Duration.ofMillis(1), 1), task -> {
             if (shortage.getAndSet(false)) {
-                throw failure;
+                throw new OutOfMemoryError("unable to create native thread");
             }
             return new Thread(task);
         });
@@ -110,7 +113,6 @@ class ServiceThreadsTest {
         threads.execute(() -> seen.add(2));
         finish(threads);
 
-        assertThat(escaped).containsExactly(failure);
         assertThat(seen).containsExactly(1, 2);
     }
 

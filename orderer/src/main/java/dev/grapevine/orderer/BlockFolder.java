@@ -1,5 +1,7 @@
 package dev.grapevine.orderer;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.node.storage.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
@@ -74,7 +76,11 @@ final class BlockFolder {
      * @throws IOException if the block cannot be read, or is damaged
      */
     Block read(long number) throws IOException {
-        Block block = Block.parseFrom(Files.readAllBytes(file(number)));
+        // The transactions stay where they were read to.
+        CodedInputStream stored = UnsafeByteOperations.unsafeWrap(Files.readAllBytes(file(number)))
+                .newCodedInput();
+        stored.enableAliasing(true);
+        Block block = Block.parseFrom(stored);
         if (!BlockHash.ofData(block).equals(block.getHeader().getDataHash())) {
             throw new IOException(file(number) + " is damaged: its transactions do not have the hash in its header");
         }

@@ -8,6 +8,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -46,17 +47,18 @@ final class Broadcast {
     }
 
     /**
-     * Gives up when the {@linkplain Context#current() context} ends, and completes in that context, on a thread that must not wait. Never fails; the
-     * outcome says what went wrong.
+     * Gives up when the {@linkplain Context#current() context} ends. Never fails; the outcome says what went wrong. An acceptance is told on the
+     * network's thread; anything else in the caller's context on a thread that may make the next connection.
      */
     CompletableFuture<Outcome> send(RemoteNode orderer, Envelope transaction) {
         Handover handover = new Handover(orderer, transaction);
         return handover.attempt(true)
-                .handleAsync(
-                        (response, failure) -> failure == null
-                                ? outcome(orderer, response)
-                                : new Outcome(false, false, orderer.detail(GatewayErrors.describe(failure))),
-                        handover.client.fixedContextExecutor(Runnable::run));
+                .handle((response, failure) -> failure == null
+                        ? outcome(orderer, response)
+                        : new Outcome(false, false, orderer.detail(GatewayErrors.describe(failure))))
+                .thenCompose(outcome -> outcome.accepted()
+                        ? CompletableFuture.completedFuture(outcome)
+                        : CompletableFuture.supplyAsync(() -> outcome, handover.inCall));
     }
 
     /** One transaction on its way to one node. */
@@ -64,6 +66,7 @@ final class Broadcast {
         private final RemoteNode orderer;
         private final Envelope transaction;
         private final Context client = Context.current();
+        private final Executor inCall = client.fixedContextExecutor(connections.executor());
         private final long deadline = System.nanoTime() + patience.toNanos();
 
         Handover(RemoteNode orderer, Envelope transaction) {
@@ -80,15 +83,19 @@ final class Broadcast {
                 return CompletableFuture.failedFuture(
                         GatewayErrors.of(Status.Code.UNAVAILABLE, String.valueOf(useless.getMessage())));
             }
-            return exchange(connection).exceptionallyCompose(failure -> {
-                Status status = Status.fromThrowable(failure);
-                boolean isUnavailable = status.getCode() == Status.Code.UNAVAILABLE;
-                if (isUnavailable || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-                    connections.drop(orderer, connection);
-                    failures.note(orderer, Reasons.of(status));
-                }
-                return mayRepeat && isUnavailable ? attempt(false) : CompletableFuture.failedFuture(failure);
-            });
+            return exchange(connection)
+                    .exceptionallyComposeAsync(failure -> after(failure, connection, mayRepeat), inCall);
+        }
+
+        private CompletableFuture<BroadcastResponse> after(
+                Throwable failure, ManagedChannel connection, boolean mayRepeat) {
+            Status status = Status.fromThrowable(failure);
+            boolean isUnavailable = status.getCode() == Status.Code.UNAVAILABLE;
+            if (isUnavailable || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                connections.drop(orderer, connection);
+                failures.note(orderer, Reasons.of(status));
+            }
+            return mayRepeat && isUnavailable ? attempt(false) : CompletableFuture.failedFuture(failure);
         }
 
         private CompletableFuture<BroadcastResponse> exchange(ManagedChannel connection) {
@@ -112,7 +119,7 @@ final class Broadcast {
                         if (response.getStatus() == SUCCESS) {
                             idle.keep(connection, stream);
                         } else {
-                            stream.cancel();
+                            IdleStreams.retire(stream);
                         }
                         return response;
                     });

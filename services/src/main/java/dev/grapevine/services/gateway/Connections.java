@@ -57,6 +57,11 @@ public final class Connections implements AutoCloseable {
         this.dialTimeout = dialTimeout;
     }
 
+    /** Where answers are handled. */
+    Executor executor() {
+        return executor;
+    }
+
     /**
      * The connection to a node, which need not stand yet.
      *

@@ -48,8 +48,12 @@ final class IdleStreams {
             idle = byConnection.values().stream().flatMap(Deque::stream).toList();
             byConnection.clear();
         }
-        idle.forEach(BroadcastStream::finish);
-        // A node that ignores the end of a stream would keep it open for good.
-        IN_A_SECOND.execute(() -> idle.forEach(BroadcastStream::cancel));
+        idle.forEach(IdleStreams::retire);
+    }
+
+    /** Ends a stream in good order, since servers cut off a client that resets many; a node that ignores the end is not waited for. */
+    static void retire(BroadcastStream stream) {
+        stream.finish();
+        IN_A_SECOND.execute(stream::cancel);
     }
 }

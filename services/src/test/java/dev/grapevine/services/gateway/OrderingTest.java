@@ -154,6 +154,7 @@ class OrderingTest {
 
         assertFails(order(false, one, other), Code.ABORTED, "status=FORBIDDEN, info=not a writer");
         assertThat(received).hasSize(1);
+        assertThat(firstEnd.join()).isTrue();
     }
 
     @Test
