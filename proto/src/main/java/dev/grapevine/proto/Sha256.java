@@ -14,6 +14,9 @@ public final class Sha256 {
     /** Length of a digest, in bytes. */
     public static final int LENGTH = 32;
 
+    /** Copied for each use, which is quicker than asking the platform's providers. */
+    private static final MessageDigest UNUSED = lookUp();
+
     private Sha256() {}
 
     /** SHA-256 of the concatenation of {@code parts}. */
@@ -36,6 +39,14 @@ public final class Sha256 {
     }
 
     private static MessageDigest digest() {
+        try {
+            return (MessageDigest) UNUSED.clone();
+        } catch (CloneNotSupportedException ofAnotherProvider) {
+            return lookUp();
+        }
+    }
+
+    private static MessageDigest lookUp() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -6,14 +6,12 @@ import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;
-import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl.LocalRole;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,7 +19,7 @@ import java.util.Optional;
  * Access control as Fabric has it: its default policy for each resource, or the policy that the channel's configuration names. Policies
  * do not look at a clock, so every check here also refuses an expired certificate.
  */
-public record ChannelAccess(NetworkTrust trust, Clock clock) implements AccessControl, Access {
+public final class ChannelAccess implements AccessControl, Access {
     private static final String APPLICATION = "/Channel/Application/";
     private static final String WRITERS = APPLICATION + "Writers";
 
@@ -35,6 +33,20 @@ public record ChannelAccess(NetworkTrust trust, Clock clock) implements AccessCo
             "_lifecycle/CommitChaincodeDefinition", WRITERS,
             "_lifecycle/QueryChaincodeDefinition", WRITERS,
             "_lifecycle/QueryChaincodeDefinitions", WRITERS);
+
+    private final NetworkTrust trust;
+    private final Clock clock;
+    private final Grants grants = new Grants();
+
+    public ChannelAccess(NetworkTrust trust, Clock clock) {
+        this.trust = trust;
+        this.clock = clock;
+    }
+
+    /** The clock by which certificates expire. */
+    public Clock clock() {
+        return clock;
+    }
 
     @Override
     public Optional<Rejection> checkLocal(LocalRole role, SignedData caller) {
@@ -76,11 +88,7 @@ public record ChannelAccess(NetworkTrust trust, Clock clock) implements AccessCo
         }
         ChannelConfig config = found.get();
         String policy = policy(config, resource);
-        List<Signatory> signer = config.msps().deserialize(identity).accepted().stream()
-                .<Signatory>map(known -> principal -> known.satisfies(principal).isEmpty())
-                .toList();
-        return config.policy(policy)
-                .evaluate(signer)
+        return grants.refusal(config, policy, identity)
                 .map(why -> new Rejection(
                         why.reason(),
                         "Failed evaluating policy on signed data during check policy on channel [" + channel

@@ -49,16 +49,28 @@ final class RocksMoment implements LedgerMoment {
      * @param build as in {@link StateRevision}
      * @param metadataUsers which chaincodes have ever used metadata, now or after this moment
      */
-    RocksMoment(ChainStore chain, Object build, Predicate<ByteString> metadataUsers, PrivateValues privateValues) {
+    RocksMoment(
+            ChainStore chain,
+            Object build,
+            SnapshotHeights heights,
+            Predicate<ByteString> metadataUsers,
+            PrivateValues privateValues) {
         this.chain = chain;
         this.build = build;
         this.privateValues = privateValues;
         this.metadataUsers = metadataUsers;
-        record Taken(RocksTables tables, Snapshot snapshot) {}
-        Taken taken = chain.use(open -> new Taken(open, open.db().getSnapshot()));
+        record Taken(RocksTables tables, Snapshot snapshot, long sequence) {}
+        Taken taken = chain.use(open -> {
+            Snapshot now = open.db().getSnapshot();
+            return new Taken(open, now, now.getSequenceNumber());
+        });
         this.tables = taken.tables();
         this.snapshot = taken.snapshot();
-        this.height = read((open, options) ->
+        this.height = heights.of(tables, taken.sequence(), this::readHeight);
+    }
+
+    private long readHeight() {
+        return read((open, options) ->
                         StateNotes.savepoint(open.db().get(open.of(Table.NOTES), options, StateNotes.SAVEPOINT)))
                 .height();
     }

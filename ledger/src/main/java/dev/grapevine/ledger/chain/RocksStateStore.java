@@ -55,6 +55,7 @@ public final class RocksStateStore implements StateStore {
     /** Held while a block is worked in. */
     private final Lock commits = new ReentrantLock();
 
+    private final SnapshotHeights snapshotHeights = new SnapshotHeights();
     private final Companion companion;
 
     private volatile LongConsumer onCommit = height -> {};
@@ -257,7 +258,7 @@ public final class RocksStateStore implements StateStore {
 
     /** The state as it is now, to simulate transactions on. Close it. */
     LedgerMoment moment(PrivateValues privateValues) {
-        return new RocksMoment(chain, build, this::hasMetadata, privateValues);
+        return new RocksMoment(chain, build, snapshotHeights, this::hasMetadata, privateValues);
     }
 
     /**

@@ -136,6 +136,22 @@ class ValidatingLedgerTest {
         assertThat(verdicts(ledger.chain().blocks(0, 49, Long.MAX_VALUE))).isEqualTo(VERDICTS.subList(0, 50));
     }
 
+    @Test
+    void aMomentHasTheHeightOfItsTimeAndTheRevisionOfOthersOfThatTime() throws Exception {
+        open(SETTINGS);
+        append(RECORDED.subList(1, 3));
+
+        try (LedgerMoment first = ledger.moment();
+                LedgerMoment same = ledger.moment()) {
+            append(RECORDED.subList(3, 4));
+            try (LedgerMoment later = ledger.moment()) {
+                assertThat(List.of(first.height(), same.height(), later.height()))
+                        .containsExactly(3L, 3L, 4L);
+                assertThat(first.revision()).isEqualTo(same.revision()).isNotEqualTo(later.revision());
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {0, 30, 100})
     void computesEverythingAnewOnDemand(long from) throws Exception {

@@ -1,0 +1,53 @@
+package dev.grapevine.services;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.config.Msps;
+import dev.grapevine.crypto.policy.Signatory;
+import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Sha256;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+/**
+ * Remembers which identities satisfy which policies of a configuration. A client asks for the same right again and again, and the policy of that
+ * right usually goes through all organisations. Safe from any thread.
+ */
+final class Grants {
+    /** For each configuration. */
+    private static final int MAX_REMEMBERED = 1000;
+
+    /** @param identity the digest of a serialised identity, which holds on to no request */
+    private record Grant(String policy, ByteString identity) {}
+
+    /** Each configuration has its own object of MSPs, and the grants go with that object. */
+    private final Map<Msps, Set<Grant>> byConfiguration = new WeakHashMap<>();
+
+    /** Why a serialised identity alone does not satisfy a policy; empty if it does. */
+    Optional<Rejection> refusal(ChannelConfig config, String policy, ByteString identity) {
+        Set<Grant> granted = of(config);
+        Grant grant = new Grant(policy, Sha256.of(identity));
+        if (granted.contains(grant)) {
+            return Optional.empty();
+        }
+        List<Signatory> signer = config.msps().deserialize(identity).accepted().stream()
+                .<Signatory>map(known -> principal -> known.satisfies(principal).isEmpty())
+                .toList();
+        Optional<Rejection> refusal = config.policy(policy).evaluate(signer);
+        if (refusal.isEmpty()) {
+            granted.add(grant);
+        }
+        return refusal;
+    }
+
+    private synchronized Set<Grant> of(ChannelConfig config) {
+        return byConfiguration.computeIfAbsent(
+                config.msps(),
+                first -> Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.ofLastPut(MAX_REMEMBERED))));
+    }
+}
