@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 public final class NodeResources implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
 
-    /** Longer than a step of a call takes with its signature, and shorter than a read from a slow disk. */
-    private static final Duration BRIEF_TASK = Duration.ofNanos(500_000);
+    /** Longer than a step of a call takes on busy processors, and shorter than a few reads from a slow disk. */
+    private static final Duration BRIEF_TASK = Duration.ofMillis(1);
 
     private static final int MAX_SERVICE_THREADS = 64;
 

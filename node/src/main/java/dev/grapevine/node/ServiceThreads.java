@@ -30,7 +30,7 @@ final class ServiceThreads extends AbstractExecutorService {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceThreads.class);
 
     /** While tasks wait and none comes or ends, the running ones are looked at after so many times {@link Limits#brief}. */
-    private static final int LOOK_AFTER = 4;
+    private static final int LOOK_AFTER = 2;
 
     /**
      * How many tasks run at once.
