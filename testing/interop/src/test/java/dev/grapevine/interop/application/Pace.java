@@ -53,7 +53,10 @@ public final class Pace {
     /** Makes as many calls as it can, so that virtual machines compile their code. */
     public void warmUp(Network channel, Duration time, int clients) {
         Contract contract = channel.getContract(chaincode);
-        run(Kind.SUBMIT, clients, time, () -> evaluate(contract) + submit(contract));
+        run(Kind.SUBMIT, clients, time.dividedBy(2), () -> evaluate(contract) + submit(contract));
+        // Submissions go at the pace of the peers that commit them, which is too slow to have the clients' code
+        // compiled.
+        run(Kind.EVALUATE, clients, time.dividedBy(2), () -> evaluate(contract));
     }
 
     /** Spends {@code time} on each kind of call. */
