@@ -57,7 +57,7 @@ public final class NodeResources implements AutoCloseable {
         };
     }
 
-    /** A worker for each processor, and a network thread for two: the network is the smaller half of the work, and fewer threads sleep less often. */
+    /** A worker for each processor, and a network thread for two: the network takes less than half of a busy peer's time. */
     public static NodeResources create() {
         int processors = Runtime.getRuntime().availableProcessors();
         return create((processors + 1) / 2, processors);

@@ -15,7 +15,7 @@ public final class Sha256 {
     public static final int LENGTH = 32;
 
     /** Copied for each use, which is quicker than asking the platform's providers. */
-    private static final MessageDigest UNUSED = lookUp();
+    private static final MessageDigest PROTOTYPE = lookUp();
 
     private Sha256() {}
 
@@ -40,7 +40,7 @@ public final class Sha256 {
 
     private static MessageDigest digest() {
         try {
-            return (MessageDigest) UNUSED.clone();
+            return (MessageDigest) PROTOTYPE.clone();
         } catch (CloneNotSupportedException ofAnotherProvider) {
             return lookUp();
         }

@@ -1,6 +1,6 @@
 package dev.grapevine.chaincode.endorse;
 
-/** What a caller wants of a proposal. */
+/** A caller sends a proposal to get either an endorsement or only a result. */
 public enum Purpose {
     /** A signed answer for a transaction; private data is distributed first. */
     ENDORSEMENT,

@@ -26,7 +26,7 @@ public final class FrameMarshaller implements MethodDescriptor.Marshaller<ByteSt
     @Override
     public ByteString parse(InputStream stream) {
         try {
-            return UnsafeByteOperations.unsafeWrap(read(stream));
+            return read(stream);
         } catch (IOException e) {
             throw Status.INTERNAL
                     .withDescription("cannot read a frame")
@@ -37,17 +37,17 @@ public final class FrameMarshaller implements MethodDescriptor.Marshaller<ByteSt
         }
     }
 
-    /** In one piece where the length is known: a block of 100 MB is not to be held twice. */
-    private static byte[] read(InputStream stream) throws IOException {
+    /** Reads a message of gRPC, in one piece where the length is known: a block of 100 MB is not to be held twice. */
+    public static ByteString read(InputStream stream) throws IOException {
         if (!(stream instanceof KnownLength)) {
-            return stream.readAllBytes();
+            return UnsafeByteOperations.unsafeWrap(stream.readAllBytes());
         }
         byte[] bytes = new byte[stream.available()];
         int read = stream.readNBytes(bytes, 0, bytes.length);
         if (read != bytes.length) {
             throw new EOFException("the frame ends after " + read + " of " + bytes.length + " bytes");
         }
-        return bytes;
+        return UnsafeByteOperations.unsafeWrap(bytes);
     }
 
     /** Tells gRPC its length, which otherwise would copy it to find out. */

@@ -1,10 +1,8 @@
 package dev.grapevine.node.server;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.proto.BoundedParser;
-import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -59,16 +57,7 @@ public final class BoundedRequests {
     /** @param empty of the kind that it should be */
     @SuppressWarnings("unchecked") // a message parses to one of its kind
     static <M> M parse(InputStream stream, M empty) throws IOException {
-        return (M) BoundedParser.parse(read(stream), (Message) empty);
-    }
-
-    /** In one piece if gRPC knows the length, as it does of every message that is not compressed. */
-    private static ByteString read(InputStream stream) throws IOException {
-        if (!(stream instanceof KnownLength)) {
-            return ByteString.readFrom(stream);
-        }
-        byte[] bytes = new byte[stream.available()];
-        return UnsafeByteOperations.unsafeWrap(bytes, 0, stream.readNBytes(bytes, 0, bytes.length));
+        return (M) BoundedParser.parse(FrameMarshaller.read(stream), (Message) empty);
     }
 
     private record Bounded<Q>(PrototypeMarshaller<Q> usual) implements Marshaller<Q> {
