@@ -1,6 +1,5 @@
 package dev.grapevine.channel;
 
-import dev.grapevine.comm.RateLimit;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.Neighbourhood;
 import dev.grapevine.discovery.NetworkMember;
@@ -9,6 +8,7 @@ import dev.grapevine.gossip.CountedHold;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.StateInfoDigest;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.grapevine.data;
 
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.DataDigest;
@@ -29,7 +30,7 @@ final class SharedScope {
     private static final int MOST_UNWANTED = 10_000;
     private static final int MESSAGES_OF_AN_ANSWER = 8;
 
-    /** For each peer, as for {@link WriterRateLimit}; whoever has just started needs the most of both. */
+    /** For each peer, see {@link #rateLimit}; whoever has just started needs the most of both. */
     private static final int DIGESTS_PER_SECOND = 20;
 
     private static final int ANSWERS_PER_SECOND = 100;
@@ -43,9 +44,9 @@ final class SharedScope {
     private final Fetcher fetcher;
     private final Repair repair;
     private final ScopeSaver memory;
-    private final WriterRateLimit pace;
-    private final WriterRateLimit digests;
-    private final WriterRateLimit answers;
+    private final RateLimit pace;
+    private final RateLimit digests;
+    private final RateLimit answers;
     private final List<Confirmation> confirmations = new ArrayList<>();
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean more;
@@ -66,10 +67,10 @@ final class SharedScope {
         this.store = new EntryStore(limits);
         this.intake = new Intake(scope, limits, ports);
         this.author = new Author(scope, limits, ports, intake, store);
-        this.spread = new Spread(scope, ports, store, new WriterRateLimit(ports.scheduler(), limits.writesPerSecond()));
-        this.pace = new WriterRateLimit(ports.scheduler(), 2 * limits.writesPerSecond());
-        this.digests = new WriterRateLimit(ports.scheduler(), DIGESTS_PER_SECOND);
-        this.answers = new WriterRateLimit(ports.scheduler(), ANSWERS_PER_SECOND);
+        this.spread = new Spread(scope, ports, store, rateLimit(ports, limits.writesPerSecond()));
+        this.pace = rateLimit(ports, 2 * limits.writesPerSecond());
+        this.digests = rateLimit(ports, DIGESTS_PER_SECOND);
+        this.answers = rateLimit(ports, ANSWERS_PER_SECOND);
         this.repair = new Repair(scope, ports, store, this::complete);
         this.memory = new ScopeSaver(scope, ports, store);
         this.fetcher = new Fetcher(
@@ -83,6 +84,11 @@ final class SharedScope {
             entries.set(store.size());
             bytes.set((double) store.bytes());
         });
+    }
+
+    /** Allows each peer so many a second, and after a pause those of ten seconds at once. */
+    private static RateLimit rateLimit(DataPorts ports, int perSecond) {
+        return new RateLimit(ports.scheduler(), perSecond, (int) Math.min(Integer.MAX_VALUE, 10L * perSecond), 10_000);
     }
 
     Scope scope() {
@@ -180,7 +186,7 @@ final class SharedScope {
         List<UnverifiedEntry> unknown = claims.stream()
                 .filter(claim -> store.find(claim.name()) == null && store.isNews(claim))
                 // Entries that a writer makes too fast we fetch later, if they still count then.
-                .filter(claim -> !message.hasRoute() || pace.take(claim.writer(), 1) == 1)
+                .filter(claim -> !message.hasRoute() || pace.allows(claim.writer()))
                 .toList();
         intake.verify(unknown, message.getIdentitiesList(), from, done, good -> {
             List<Entry> taken = good.stream().filter(this::take).toList();
@@ -282,7 +288,7 @@ final class SharedScope {
         if (!PartDigest.isWellFormed(message)) {
             ports.rejections()
                     .report(from, new Rejection("malformed-digest", "64 hashes of a part that six bits more divide"));
-        } else if (digests.take(from, 1) == 0) {
+        } else if (!digests.allows(from)) {
             ports.meters()
                     .counter("gossip_dropped", "reason", "too-many-digests")
                     .increment();

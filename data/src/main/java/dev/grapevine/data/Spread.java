@@ -1,6 +1,7 @@
 package dev.grapevine.data;
 
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
@@ -40,13 +41,13 @@ final class Spread {
     private final Scheduler scheduler;
     private final DataPeers peers;
     private final EntryStore store;
-    private final WriterRateLimit pace;
+    private final RateLimit pace;
     private final List<Entry> written = new ArrayList<>();
     private final Map<Long, Set<PkiId>> unnamed = new LinkedHashMap<>();
     private final Alarm gathering;
     private final Alarm naming;
 
-    Spread(Scope scope, DataPorts ports, EntryStore store, WriterRateLimit pace) {
+    Spread(Scope scope, DataPorts ports, EntryStore store, RateLimit pace) {
         this.scope = scope;
         this.self = ports.self().pkiId();
         this.scheduler = ports.scheduler();

@@ -1,12 +1,12 @@
 package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.RateLimit;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.liveness.LivenessListener;
 import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;

@@ -1,12 +1,12 @@
 package dev.grapevine.discovery;
 
-import dev.grapevine.comm.RateLimit;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.KnownPeer.Presence;
 import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.MembershipDigest;

@@ -1,5 +1,6 @@
 package dev.grapevine.state;
 
+import dev.grapevine.proto.time.DelayEstimate;
 import java.time.Duration;
 
 /**
@@ -16,8 +17,8 @@ final class PushDelay {
     /** Without a pushed block for this time, what is far away does not come by push. */
     private static final long SILENCE = Duration.ofSeconds(2).toNanos();
 
-    private final SmoothedTime afterNotice = new SmoothedTime();
-    private final SmoothedTime roundTrip = new SmoothedTime();
+    private final DelayEstimate afterNotice = new DelayEstimate();
+    private final DelayEstimate roundTrip = new DelayEstimate();
     private boolean receiving;
     private long lastPush;
 
@@ -29,12 +30,12 @@ final class PushDelay {
 
     /** It had been noticed to be missing this many nanoseconds before. */
     void pushedAfter(long nanos) {
-        afterNotice.sample(nanos);
+        afterNotice.observe(nanos);
     }
 
     /** A peer took this long, in nanoseconds, to answer a short request. */
     void answeredIn(long nanos) {
-        roundTrip.sample(nanos);
+        roundTrip.observe(nanos);
     }
 
     /** Whether blocks have come by push lately. */
@@ -45,6 +46,6 @@ final class PushDelay {
     /** Nanoseconds to wait for a push before asking. */
     long patience() {
         long trip = roundTrip.isKnown() ? Math.max(LEAST_ROUND_TRIP, roundTrip.mean()) : FIRST_GUESS;
-        return afterNotice.isKnown() ? Math.min(trip, afterNotice.bound()) : trip;
+        return afterNotice.isKnown() ? Math.min(trip, afterNotice.late().toNanos()) : trip;
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.state;
 
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.time.DelayEstimate;
 import java.time.Duration;
 
 /** A peer that blocks are fetched from, with its open requests, its score and its speed. */
@@ -16,7 +17,7 @@ final class Source {
     private final PkiId peer;
     private final PeerScore score = new PeerScore();
     private final ThroughputEstimate throughput = new ThroughputEstimate();
-    private final SmoothedTime responseTime = new SmoothedTime();
+    private final DelayEstimate responseTime = new DelayEstimate();
     private int requests;
     private int overdue;
     private long bytesAsked;
@@ -39,7 +40,7 @@ final class Source {
         if (!responseTime.isKnown() || !throughput.isKnown(now)) {
             return otherwise;
         }
-        return Math.max(responseTime.bound(), 2 * (long) completion(bytes, throughput.bytesPerNano()));
+        return Math.max(responseTime.late().toNanos(), 2 * (long) completion(bytes, throughput.bytesPerNano()));
     }
 
     /** Requests it has yet to answer. */
@@ -61,7 +62,7 @@ final class Source {
     /** The answer to a fetch of this source has come. */
     void answered(Fetch fetch, int blocks, long bytes, long now) {
         close(fetch);
-        responseTime.sample(now - fetch.sentAt());
+        responseTime.observe(now - fetch.sentAt());
         if (blocks > 0) {
             throughput.answered(bytes, fetch.sentAt(), now);
             caution = 0;

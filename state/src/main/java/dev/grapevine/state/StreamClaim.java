@@ -1,5 +1,6 @@
 package dev.grapevine.state;
 
+import dev.grapevine.proto.time.DelayEstimate;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,7 +15,7 @@ final class StreamClaim {
     private static final int LEAST = 16;
     private static final int MOST = 1024;
 
-    private final SmoothedTime interval = new SmoothedTime();
+    private final DelayEstimate interval = new DelayEstimate();
     private boolean open;
     private long position;
     private long movedAt;
@@ -36,7 +37,7 @@ final class StreamClaim {
 
     /** The stream has brought this block. */
     void brought(long number, long now) {
-        interval.sample(now - movedAt);
+        interval.observe(now - movedAt);
         position = number + 1;
         movedAt = now;
         wanted = false;

@@ -7,6 +7,7 @@ import dev.grapevine.proto.extension.BlockRequest;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -30,7 +31,7 @@ final class BlockFetcher {
     private final Scheduler scheduler;
     private final Audience audience;
     private final Consumer<String> drop;
-    private final DelayEstimate patience = new DelayEstimate(PATIENT_DEVIATIONS);
+    private final DelayEstimate patience = SpreadContext.estimate(PATIENT_DEVIATIONS);
     private final DelayEstimate answers;
     private final Map<BlockName, AnnouncedBlock> wants = new LinkedHashMap<>();
     private final Map<PkiId, Integer> byDiscoverer = new HashMap<>();
@@ -74,7 +75,7 @@ final class BlockFetcher {
         }
         want.handedOver(new AnnouncedBlock.Handed(from, route, true));
         want.await(from);
-        want.alarm().set(DelayEstimate.MOST, () -> another(want));
+        want.alarm().set(SpreadContext.ALWAYS_LATE, () -> another(want));
     }
 
     /** The copy that came from a peer is none: another who has announced the block is asked at once, or once there is one. */

@@ -6,6 +6,7 @@ import dev.grapevine.proto.extension.BlockDigests;
 import dev.grapevine.proto.extension.BlockRequest;
 import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,7 +44,7 @@ public final class BlockSpread {
     public BlockSpread(Scheduler scheduler, int plainPeers, Audience audience, Consumer<String> drop) {
         this.audience = audience;
         this.outbox = new DigestOutbox(scheduler, audience, SpreadTuning.GATHER);
-        DelayEstimate answers = new DelayEstimate(ANSWER_DEVIATIONS);
+        DelayEstimate answers = SpreadContext.estimate(ANSWER_DEVIATIONS);
         this.wants = new BlockFetcher(scheduler, audience, answers, drop);
         this.context = new SpreadContext(
                 scheduler,

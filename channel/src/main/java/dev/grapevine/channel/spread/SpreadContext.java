@@ -1,6 +1,8 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.time.Scheduler;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -22,4 +24,15 @@ record SpreadContext(
         DigestOutbox outbox,
         LaggingPeers behind,
         DelayEstimate answers,
-        Consumer<String> drop) {}
+        Consumer<String> drop) {
+    /** After this time every answer is late. */
+    static final Duration ALWAYS_LATE = Duration.ofSeconds(1);
+
+    private static final Duration NEVER_LATE = Duration.ofMillis(50);
+    private static final Duration LATE_AT_FIRST = Duration.ofMillis(150);
+
+    /** A new estimate of a delay between two peers, which is late so many deviations above its mean. */
+    static DelayEstimate estimate(int deviations) {
+        return new DelayEstimate(deviations, NEVER_LATE, LATE_AT_FIRST, ALWAYS_LATE);
+    }
+}

@@ -1,9 +1,9 @@
 package dev.grapevine.discovery.liveness;
 
-import dev.grapevine.comm.RateLimit;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Accusation;

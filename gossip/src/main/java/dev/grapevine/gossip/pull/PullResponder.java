@@ -1,9 +1,9 @@
 package dev.grapevine.gossip.pull;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.RateLimit;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.time.Scheduler;

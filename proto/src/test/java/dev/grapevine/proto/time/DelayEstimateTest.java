@@ -1,4 +1,4 @@
-package dev.grapevine.channel.spread;
+package dev.grapevine.proto.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,19 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class DelayEstimateTest {
-    private final DelayEstimate estimate = new DelayEstimate(4);
+    private final DelayEstimate estimate =
+            new DelayEstimate(4, Duration.ofMillis(50), Duration.ofMillis(150), Duration.ofSeconds(1));
+
+    @Test
+    void withoutAGuessItBeginsWithTheFirstMeasurement() {
+        DelayEstimate measured = new DelayEstimate();
+        assertThat(measured.isKnown()).isFalse();
+
+        measured.observe(1000);
+
+        assertThat(measured.mean()).isEqualTo(1000);
+        assertThat(measured.late()).isEqualTo(Duration.ofNanos(3000));
+    }
 
     @Test
     void beginsPatientlyAndComesDownToWhatItSees() {

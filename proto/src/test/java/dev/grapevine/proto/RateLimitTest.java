@@ -1,9 +1,8 @@
-package dev.grapevine.comm;
+package dev.grapevine.proto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +28,16 @@ class RateLimitTest {
         time.runFor(Duration.ofSeconds(1));
         assertThat(limit.allows(peer("a"))).isTrue();
         assertThat(limit.allows(peer("a"))).isFalse();
+    }
+
+    @Test
+    void grantsAsMuchOfALargerDemandAsThereAreTokens() {
+        RateLimit limit = new RateLimit(node, 2, 5, 10);
+
+        assertThat(limit.take(peer("a"), 3)).isEqualTo(3);
+        assertThat(limit.take(peer("a"), 3)).isEqualTo(2);
+        time.runFor(Duration.ofSeconds(2));
+        assertThat(limit.take(peer("a"), 9)).isEqualTo(4);
     }
 
     @Test

@@ -1,13 +1,11 @@
-package dev.grapevine.comm;
+package dev.grapevine.proto;
 
-import dev.grapevine.proto.BoundedMap;
-import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.Map;
 
 /**
- * A token bucket for each peer, for requests whose answers are large (Fabric has no such limit, so a small request there
- * fetches a snapshot of everything as often as the sender likes).
+ * A token bucket for each peer: for requests whose responses are large, and for entries that a writer spreads. Fabric has no such limit, so a
+ * small request there fetches a snapshot of everything as often as the sender likes.
  */
 public final class RateLimit {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -46,14 +44,17 @@ public final class RateLimit {
 
     /** Whether one more request of this peer is within its rate; counts it if so. */
     public boolean allows(PkiId peer) {
+        return take(peer, 1) == 1;
+    }
+
+    /** Returns how many of the wanted requests or entries of a peer are within its rate, and counts those. */
+    public int take(PkiId peer, int wanted) {
         long now = scheduler.nanoTime();
         Bucket bucket = buckets.computeIfAbsent(peer, unknown -> new Bucket(burst, now));
         bucket.tokens = Math.min(burst, bucket.tokens + (now - bucket.filledAt) / NANOS_PER_SECOND * perSecond);
         bucket.filledAt = now;
-        if (bucket.tokens < 1) {
-            return false;
-        }
-        bucket.tokens--;
-        return true;
+        int taken = Math.min(wanted, (int) bucket.tokens);
+        bucket.tokens -= taken;
+        return taken;
     }
 }
