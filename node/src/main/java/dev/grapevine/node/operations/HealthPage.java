@@ -1,9 +1,7 @@
 package dev.grapevine.node.operations;
 
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
@@ -14,13 +12,14 @@ record HealthPage(HealthCheck check) implements Page {
     @Override
     public Reply answer(String method, byte[] body) {
         List<FailedCheck> failures = failures();
-        Map<String, String> members = new LinkedHashMap<>();
-        members.put("status", Reply.quoted(failures.isEmpty() ? "OK" : "Service Unavailable"));
-        members.put("time", Reply.quoted(Instant.now().toString()));
-        if (!failures.isEmpty()) {
-            members.put("failed_checks", Reply.array(failures.stream().map(HealthPage::json)));
-        }
-        return Reply.json(failures.isEmpty() ? 200 : 503, Reply.object(members));
+        JsonObject health = json -> {
+            json.writeStringField("status", failures.isEmpty() ? "OK" : "Service Unavailable");
+            json.writeStringField("time", Instant.now().toString());
+            if (!failures.isEmpty()) {
+                JsonObject.writeArray(json, "failed_checks", failures.stream().map(HealthPage::failure));
+            }
+        };
+        return Reply.json(failures.isEmpty() ? 200 : 503, health.text());
     }
 
     private List<FailedCheck> failures() {
@@ -34,10 +33,10 @@ record HealthPage(HealthCheck check) implements Page {
         }
     }
 
-    private static String json(FailedCheck failure) {
-        Map<String, String> members = new LinkedHashMap<>();
-        members.put("component", Reply.quoted(failure.component()));
-        members.put("reason", Reply.quoted(failure.reason() + ". " + failure.remedy()));
-        return Reply.object(members);
+    private static JsonObject failure(FailedCheck failure) {
+        return json -> {
+            json.writeStringField("component", failure.component());
+            json.writeStringField("reason", failure.reason() + ". " + failure.remedy());
+        };
     }
 }

@@ -1,11 +1,15 @@
 package dev.grapevine.peer.page;
 
+import static dev.grapevine.node.operations.JsonObject.writeArray;
+
+import com.fasterxml.jackson.core.JsonGenerator;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedBlock;
 import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.operations.HealthCheck;
+import dev.grapevine.node.operations.JsonObject;
 import dev.grapevine.node.operations.Page;
 import dev.grapevine.node.operations.Pages;
 import dev.grapevine.node.operations.Reply;
@@ -21,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +36,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,76 +97,93 @@ public final class NetworkPage implements Page {
         CompletableFuture<List<FailedCheck>> failures = health.run();
         NetworkView view =
                 network.get().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
-        Map<String, String> members = new LinkedHashMap<>();
-        members.put("self", Reply.quoted(view.self().hex()));
-        members.put("health", Reply.array(failures.join().stream().map(NetworkPage::failure)));
-        members.put("peers", Reply.array(view.peers().stream().map(NetworkPage::peer)));
-        members.put("channels", Reply.array(view.channels().stream().map(this::channel)));
-        return Reply.json(200, Reply.object(members));
+        JsonObject page = json -> {
+            json.writeStringField("self", view.self().hex());
+            writeArray(json, "health", failures.join().stream().map(NetworkPage::failure));
+            writeArray(json, "peers", view.peers().stream().map(NetworkPage::peer));
+            writeArray(json, "channels", view.channels().stream().map(this::channel));
+        };
+        return Reply.json(200, page.text());
     }
 
-    private static String failure(FailedCheck failure) {
-        Map<String, String> members = new LinkedHashMap<>();
-        members.put("component", Reply.quoted(failure.component()));
-        members.put("reason", Reply.quoted(failure.reason()));
-        members.put("remedy", Reply.quoted(failure.remedy()));
-        return Reply.object(members);
+    private static JsonObject failure(FailedCheck failure) {
+        return json -> {
+            json.writeStringField("component", failure.component());
+            json.writeStringField("reason", failure.reason());
+            json.writeStringField("remedy", failure.remedy());
+        };
     }
 
-    private static String peer(NetworkView.Peer peer) {
+    private static JsonObject peer(NetworkView.Peer peer) {
         Optional<ValidIdentity> identity = peer.identity();
         String endpoint = peer.member().preferredEndpoint();
-        Map<String, String> members = new LinkedHashMap<>();
-        members.put("id", Reply.quoted(peer.member().pkiId().hex()));
-        members.put("name", Reply.quoted(identity.map(ValidIdentity::commonName).orElse(endpoint)));
-        members.put(
-                "organisation",
-                Reply.quoted(identity.map(valid -> valid.mspId().name()).orElse("")));
-        members.put("endpoint", Reply.quoted(endpoint));
-        members.put("extended", Boolean.toString(peer.member().isExtended()));
-        members.put("state", Reply.quoted(peer.state().name()));
-        return Reply.object(members);
+        return json -> {
+            json.writeStringField("id", peer.member().pkiId().hex());
+            json.writeStringField(
+                    "name", identity.map(ValidIdentity::commonName).orElse(endpoint));
+            json.writeStringField(
+                    "organisation", identity.map(valid -> valid.mspId().name()).orElse(""));
+            json.writeStringField("endpoint", endpoint);
+            json.writeBooleanField("extended", peer.member().isExtended());
+            json.writeStringField("state", peer.state().name());
+        };
     }
 
-    private String channel(NetworkView.Channel channel) {
-        Map<String, String> members = new LinkedHashMap<>();
-        members.put("name", Reply.quoted(channel.id().name()));
-        members.put("configuration", Long.toUnsignedString(channel.configuration()));
-        members.put("leader", Reply.quoted(channel.leader().map(PkiId::hex).orElse("")));
-        members.put("orderer", Reply.quoted(channel.orderer().orElse("")));
-        members.put("halted", Reply.quoted(channel.halted().orElse("")));
-        members.put("heights", numbers(channel.heights()));
-        members.put("gone", Reply.array(channel.gone().stream().map(peer -> Reply.quoted(peer.hex()))));
-        members.put(
-                "missing_private_data", Reply.array(channel.missing().stream().map(NetworkPage::missing)));
-        members.put("handed_on", numbers(channel.handedOn()));
-        members.put(
-                "blocks", Reply.array(ledgers.apply(channel.id()).stream().flatMap(ledger -> newest(channel, ledger))));
-        return Reply.object(members);
+    private JsonObject channel(NetworkView.Channel channel) {
+        List<String> blocks = ledgers.apply(channel.id())
+                .map(ledger -> newest(channel, ledger))
+                .orElse(List.of());
+        return json -> {
+            json.writeStringField("name", channel.id().name());
+            writeUnsigned(json, "configuration", channel.configuration());
+            json.writeStringField("leader", channel.leader().map(PkiId::hex).orElse(""));
+            json.writeStringField("orderer", channel.orderer().orElse(""));
+            json.writeStringField("halted", channel.halted().orElse(""));
+            writeNumbers(json, "heights", channel.heights(), PkiId::hex);
+            json.writeArrayFieldStart("gone");
+            for (PkiId peer : channel.gone()) {
+                json.writeString(peer.hex());
+            }
+            json.writeEndArray();
+            writeArray(json, "missing_private_data", channel.missing().stream().map(NetworkPage::missing));
+            writeNumbers(json, "handed_on", channel.handedOn(), PkiId::hex);
+            json.writeArrayFieldStart("blocks");
+            for (String block : blocks) {
+                json.writeRawValue(block);
+            }
+            json.writeEndArray();
+        };
     }
 
-    private static String missing(MissingCollection collection) {
-        Map<String, String> members = new LinkedHashMap<>();
-        members.put("chaincode", Reply.quoted(collection.getChaincode()));
-        members.put("collection", Reply.quoted(collection.getCollection()));
-        members.put("sets", Long.toString(collection.getSets()));
-        members.put("age_seconds", Long.toString(collection.getAge()));
-        if (collection.hasOldest()) {
-            members.put(
-                    "oldest_block", Long.toUnsignedString(collection.getOldest().getBlock()));
-            members.put("asked", Reply.quoted(MissingReport.replies(collection.getOldest())));
+    private static JsonObject missing(MissingCollection collection) {
+        return json -> {
+            json.writeStringField("chaincode", collection.getChaincode());
+            json.writeStringField("collection", collection.getCollection());
+            json.writeNumberField("sets", collection.getSets());
+            json.writeNumberField("age_seconds", collection.getAge());
+            if (collection.hasOldest()) {
+                writeUnsigned(json, "oldest_block", collection.getOldest().getBlock());
+                json.writeStringField("asked", MissingReport.replies(collection.getOldest()));
+            }
+        };
+    }
+
+    private static <K> void writeNumbers(
+            JsonGenerator json, String name, Map<K, Long> numbers, Function<K, String> names) throws IOException {
+        json.writeObjectFieldStart(name);
+        for (Map.Entry<K, Long> number : numbers.entrySet()) {
+            writeUnsigned(json, names.apply(number.getKey()), number.getValue());
         }
-        return Reply.object(members);
+        json.writeEndObject();
     }
 
-    private static String numbers(Map<PkiId, Long> ofPeers) {
-        Map<String, String> members = new LinkedHashMap<>();
-        ofPeers.forEach((peer, number) -> members.put(peer.hex(), Long.toUnsignedString(number)));
-        return Reply.object(members);
+    private static void writeUnsigned(JsonGenerator json, String name, long number) throws IOException {
+        json.writeFieldName(name);
+        json.writeNumber(Long.toUnsignedString(number));
     }
 
     /** The latest blocks, the newest first. */
-    private Stream<String> newest(NetworkView.Channel channel, ChannelLedger ledger) {
+    private List<String> newest(NetworkView.Channel channel, ChannelLedger ledger) {
         Map<Long, String> before = described.getOrDefault(channel.id(), Map.of());
         Map<Long, String> known = new HashMap<>();
         List<String> blocks = new ArrayList<>();
@@ -176,7 +195,7 @@ public final class NetworkPage implements Page {
                 if (block.isEmpty()) {
                     break;
                 }
-                text = block(block.get(), channel.origins().get(number));
+                text = block(block.get(), channel.origins().get(number)).text();
                 if (block.get().commitHash().isEmpty()) {
                     blocks.add(text);
                     continue;
@@ -186,29 +205,27 @@ public final class NetworkPage implements Page {
             blocks.add(text);
         }
         described.put(channel.id(), known);
-        return blocks.stream();
+        return blocks;
     }
 
-    private static String block(CommittedBlock block, @Nullable BlockOrigin origin) {
+    private static JsonObject block(CommittedBlock block, @Nullable BlockOrigin origin) {
         Map<String, Long> codes = block.transactions().stream()
                 .collect(Collectors.groupingBy(
                         transaction -> transaction.code().name(), TreeMap::new, Collectors.counting()));
-        Map<String, String> counts = new LinkedHashMap<>();
-        codes.forEach((code, count) -> counts.put(code, count.toString()));
-        Map<String, String> members = new LinkedHashMap<>();
-        members.put("number", Long.toUnsignedString(block.number()));
-        members.put("hash", Reply.quoted(Hex.of(block.hash())));
-        members.put("commit_hash", Reply.quoted(Hex.of(block.commitHash())));
-        members.put(
-                "way",
-                Reply.quoted(origin == null ? "STATE_TRANSFER" : origin.way().name()));
-        members.put("from", Reply.quoted(origin == null ? "" : origin.name()));
-        members.put("configuration", Boolean.toString(isConfiguration(block)));
-        members.put("codes", Reply.object(counts));
-        members.put(
-                "transactions",
-                Reply.array(block.transactions().stream().limit(TRANSACTIONS).map(NetworkPage::transaction)));
-        return Reply.object(members);
+        return json -> {
+            writeUnsigned(json, "number", block.number());
+            json.writeStringField("hash", Hex.of(block.hash()));
+            json.writeStringField("commit_hash", Hex.of(block.commitHash()));
+            json.writeStringField(
+                    "way", origin == null ? "STATE_TRANSFER" : origin.way().name());
+            json.writeStringField("from", origin == null ? "" : origin.name());
+            json.writeBooleanField("configuration", isConfiguration(block));
+            writeNumbers(json, "codes", codes, code -> code);
+            writeArray(
+                    json,
+                    "transactions",
+                    block.transactions().stream().limit(TRANSACTIONS).map(NetworkPage::transaction));
+        };
     }
 
     private static boolean isConfiguration(CommittedBlock block) {
@@ -216,10 +233,10 @@ public final class NetworkPage implements Page {
                 .allMatch(only -> only.isValid() && only.chaincode().isEmpty());
     }
 
-    private static String transaction(CommittedTransaction transaction) {
-        Map<String, String> members = new LinkedHashMap<>();
-        members.put("id", Reply.quoted(transaction.id()));
-        members.put("code", Reply.quoted(transaction.code().name()));
-        return Reply.object(members);
+    private static JsonObject transaction(CommittedTransaction transaction) {
+        return json -> {
+            json.writeStringField("id", transaction.id());
+            json.writeStringField("code", transaction.code().name());
+        };
     }
 }
