@@ -2,8 +2,8 @@ package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.ledger.chain.RocksStateStore;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.StateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;

@@ -1,10 +1,10 @@
 package dev.grapevine.peer;
 
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.ledger.chain.Chain;
-import dev.grapevine.ledger.chain.LedgerDirectory;
-import dev.grapevine.ledger.chain.RocksLedger;
-import dev.grapevine.ledger.chain.ValidationSettings;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.ledger.chain.ChannelPrivateData;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;

@@ -2,7 +2,7 @@ package dev.grapevine.cli.node;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.node.init.InitCommand;
-import dev.grapevine.ledger.chain.RocksLibrary;
+import dev.grapevine.ledger.rocks.RocksLibrary;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.metrics.JvmMeters;

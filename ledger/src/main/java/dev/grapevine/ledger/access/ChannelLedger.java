@@ -3,7 +3,7 @@ package dev.grapevine.ledger.access;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.chain.KeyModification;
-import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.state.Height;

@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.access;
 
-import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.state.Height;
 import java.util.List;
 import java.util.concurrent.Executor;

@@ -1,14 +1,14 @@
 package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.chain.ChannelPrivateData;
-import dev.grapevine.ledger.chain.ChannelState;
-import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.proto.Sha256;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.state.Height;
 import java.util.ArrayDeque;
 import java.util.Objects;

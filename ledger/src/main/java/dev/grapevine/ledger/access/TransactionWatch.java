@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.chain.ChannelPrivateData;
-import dev.grapevine.ledger.chain.PushedSet;
-import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.pvtstore.PushedSet;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;

@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.takeover;
 
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.ledger.chain.ChainImport;
-import dev.grapevine.ledger.chain.LedgerDirectory;
+import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;

@@ -21,13 +21,13 @@ import org.hyperledger.fabric.protos.common.Payload;
 
 /** Makes the blocks of one channel, one after the other. */
 public final class TestChain {
-    static final ChannelId CHANNEL = new ChannelId("harbour");
+    public static final ChannelId CHANNEL = new ChannelId("harbour");
     private static final MspId ORG = new MspId("Org1MSP");
 
     private final ChannelId channel;
     private final ModelledCrypto crypto;
 
-    TestChain() {
+    public TestChain() {
         this(CHANNEL);
     }
 
@@ -36,21 +36,21 @@ public final class TestChain {
         this.crypto = new ModelledCrypto(ORG).join(channel, ORG);
     }
 
-    static ByteString genesis() {
+    public static ByteString genesis() {
         return ModelledCrypto.block(CHANNEL, 0, ByteString.EMPTY, List.of(payload(0, 100)));
     }
 
     /** The block that comes after those of {@code chain}: the same each time it is asked for. */
-    VerifiedBlock after(long number, ByteString previousHash, int size) {
+    public VerifiedBlock after(long number, ByteString previousHash, int size) {
         return verified(number, ModelledCrypto.block(CHANNEL, number, previousHash, List.of(payload(number, size))));
     }
 
-    VerifiedBlock verified(long number, ByteString bytes) {
+    public VerifiedBlock verified(long number, ByteString bytes) {
         return ((BlockVerdict.Verified) crypto.verifyBlock(channel, number, bytes)).block();
     }
 
     /** A payload with a transaction id. */
-    static ByteString transaction(String id, String content) {
+    public static ByteString transaction(String id, String content) {
         ChannelHeader header = ChannelHeader.newBuilder()
                 .setType(3)
                 .setChannelId(CHANNEL.name())
@@ -68,7 +68,7 @@ public final class TestChain {
     }
 
     /** The same block with metadata as a committing peer would have filled it in. */
-    static ByteString asAnotherPeerStores(ByteString block, byte flag) throws Exception {
+    public static ByteString asAnotherPeerStores(ByteString block, byte flag) throws Exception {
         Block.Builder builder = Block.parseFrom(block).toBuilder();
         byte[] flags = new byte[builder.getData().getDataCount()];
         Arrays.fill(flags, flag);
@@ -81,7 +81,7 @@ public final class TestChain {
     }
 
     /** A block of just these transactions; only the first must name the channel. */
-    VerifiedBlock of(long number, ByteString previousHash, ByteString... transactions) {
+    public VerifiedBlock of(long number, ByteString previousHash, ByteString... transactions) {
         BlockData data =
                 BlockData.newBuilder().addAllData(List.of(transactions)).build();
         BlockHeader header = BlockHeader.newBuilder()

@@ -4,7 +4,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.grapevine.crypto.policy.SignedData;
-import dev.grapevine.ledger.chain.SnapshotRequests;
+import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;

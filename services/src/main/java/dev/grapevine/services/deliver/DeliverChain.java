@@ -2,7 +2,7 @@ package dev.grapevine.services.deliver;
 
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
-import dev.grapevine.ledger.chain.ChannelPrivateData;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.proto.Rejection;
 import java.time.Instant;
 import java.util.Optional;

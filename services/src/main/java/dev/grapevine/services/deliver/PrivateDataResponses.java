@@ -2,9 +2,9 @@ package dev.grapevine.services.deliver;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignedData;
-import dev.grapevine.ledger.chain.ChannelPrivateData;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.ledger.chain.ChannelState;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.proto.BoundedParser;
 import java.util.ArrayList;
 import java.util.List;

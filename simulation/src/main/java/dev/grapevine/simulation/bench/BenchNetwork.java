@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.election.ElectionConfig;
-import dev.grapevine.ledger.chain.LedgerDirectory;
+import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.replication.PeerSettings;

@@ -13,7 +13,7 @@ import dev.grapevine.data.Scope;
 import dev.grapevine.data.Statement;
 import dev.grapevine.discovery.IncarnationStore;
 import dev.grapevine.discovery.MembershipSnapshotStore;
-import dev.grapevine.ledger.chain.RocksLedger;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.node.MemberPorts;
 import dev.grapevine.node.NodeOptions;

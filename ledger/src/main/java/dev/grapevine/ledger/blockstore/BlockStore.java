@@ -1,0 +1,287 @@
+package dev.grapevine.ledger.blockstore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.LedgerFaults;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.StateKeys;
+import dev.grapevine.ledger.rocks.StateNotes;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.snapshot.LastBlock;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Block;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatch;
+
+/** One chain's blocks, the indexes over them, and the notes about the chain. */
+public final class BlockStore extends ChannelDatabase {
+    private ChainInfo base = ChainInfo.NONE;
+    private long height;
+
+    private BlockStore(ChannelId channel, Path folder) {
+        super(channel, folder);
+    }
+
+    /**
+     * Opens a chain, or begins one in an empty folder.
+     *
+     * @throws LedgerException if the database does not open, or has lost blocks
+     */
+    public static BlockStore open(ChannelId channel, Path folder) {
+        try {
+            BlockStore store = new BlockStore(channel, folder);
+            store.openTables();
+            return store;
+        } catch (IOException e) {
+            throw LedgerFaults.of(channel, folder, new RocksDBException(e.toString()));
+        }
+    }
+
+    @Override
+    protected void opened(boolean upgraded, long noted) {
+        recover(upgraded);
+        if (noted > height) {
+            throw damaged(
+                    "the last " + (noted - height) + " of its " + noted + " blocks are gone, though the disk had"
+                            + " confirmed them: a log there is damaged,"
+                            + " cut or removed, or the disk does not keep"
+                            + " what it confirms",
+                    null);
+        }
+    }
+
+    private void recover(boolean upgraded) {
+        base = use(open -> wrap(open.db().get(open.of(Table.NOTES), ChainKeys.BASE))
+                .map(value -> ChainKeys.base(value.toByteArray()))
+                .orElse(ChainInfo.NONE));
+        height = last().map(number -> number + 1).orElse(base.height());
+        if (upgraded) {
+            write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.INDEXED_FROM, Keys.number(height)));
+        }
+    }
+
+    /** Has an empty chain begin behind a snapshot, whose last block is the last that is not here. Not durable before {@link #sync}. */
+    public void begin(LastBlock before) {
+        base = new ChainInfo(before.number() + 1, before.hash(), before.previousHash());
+        write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.BASE, ChainKeys.base(base)));
+        height = base.height();
+    }
+
+    /** The facts about this block that a snapshot after it has. */
+    public LastBlock lastBlock(long number) {
+        return number == base.height() - 1
+                ? new LastBlock(number, base.currentHash(), base.previousHash())
+                : LastBlock.of(parse(
+                                number,
+                                block(number).orElseThrow(() -> damaged("block " + number + " is missing", null)))
+                        .getHeader());
+    }
+
+    /** Where the chain stood before the first block that is here. */
+    public ChainInfo base() {
+        return base;
+    }
+
+    /** How many blocks there are, those before the first included. For the thread that writes. */
+    public long height() {
+        return height;
+    }
+
+    /** The highest block number present; empty in a database without blocks. */
+    Optional<Long> last() {
+        return use(open -> {
+            try (RocksIterator blocks = open.db().newIterator(open.of(Table.BLOCKS))) {
+                blocks.seekToLast();
+                Optional<Long> last = blocks.isValid() ? Optional.of(Keys.number(blocks.key())) : Optional.empty();
+                blocks.status();
+                return last;
+            }
+        });
+    }
+
+    /** A serialised block as it is served: with our verdict, if there is one yet. */
+    public Optional<ByteString> block(long number) {
+        return use(open -> {
+            byte[] stored = open.db().get(open.of(Table.BLOCKS), Keys.number(number));
+            byte[] verdict = stored == null ? null : open.db().get(open.of(Table.VERDICTS), Keys.number(number));
+            return wrap(stored).map(block -> verdict == null ? block : judged(number, block, verdict));
+        });
+    }
+
+    private ByteString judged(long number, ByteString stored, byte[] verdict) {
+        try {
+            return ValidationResult.parse(verdict).in(stored);
+        } catch (InvalidProtocolBufferException e) {
+            throw damaged("block " + number + " has malformed metadata", e);
+        }
+    }
+
+    Optional<Long> numberOf(ByteString headerHash) {
+        return use(open -> wrap(open.db().get(open.of(Table.HASHES), headerHash.toByteArray()))
+                .map(value -> Keys.number(value.toByteArray())));
+    }
+
+    /** The first place where a transaction of this id is stored; ids can repeat. */
+    public Optional<TransactionPosition> positionOf(ByteString id) {
+        byte[] place = use(open -> open.db().get(open.of(Table.IDS), Keys.transaction(id)));
+        return place == null || place.length == 0 ? Optional.empty() : Optional.of(ChainKeys.position(place));
+    }
+
+    /** Whether a transaction of this id was in a block before the first that is here. */
+    boolean isBeforeFirst(ByteString id) {
+        byte[] place = use(open -> open.db().get(open.of(Table.IDS), Keys.transaction(id)));
+        return place != null && place.length == 0;
+    }
+
+    /** Whether the ids of a block's transactions are in the index: in a chain of an earlier version they get there as it is validated. */
+    public boolean isIndexed(long block) {
+        return use(open -> {
+            byte[] from = open.db().get(open.of(Table.NOTES), ChainKeys.INDEXED_FROM);
+            return from == null
+                    || block >= Keys.number(from)
+                    || block < StateNotes.savepoint(open).height();
+        });
+    }
+
+    /** How many blocks, from the first on, have a verdict or come from a snapshot. */
+    public long judgedHeight() {
+        return use(open -> {
+            try (RocksIterator verdicts = open.db().newIterator(open.of(Table.VERDICTS))) {
+                verdicts.seekToLast();
+                long judged = verdicts.isValid() ? Keys.number(verdicts.key()) + 1 : 0;
+                verdicts.status();
+                return Math.max(judged, StateNotes.savepoint(open).height());
+            }
+        });
+    }
+
+    /** An earlier verdict about a block that a rebuild is to take over, if there is one. */
+    public Optional<ValidationResult> earlierJudgement(long number) {
+        return use(open -> {
+            byte[] anewFrom = open.db().get(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM);
+            byte[] verdict = anewFrom == null || number >= Keys.number(anewFrom)
+                    ? null
+                    : open.db().get(open.of(Table.VERDICTS), Keys.number(number));
+            return Optional.ofNullable(verdict).map(ValidationResult::parse);
+        });
+    }
+
+    /** Number of the newest configuration block that is here; 0 until there is one after the first block. */
+    long lastConfig() {
+        return use(open -> wrap(open.db().get(open.of(Table.NOTES), ChainKeys.LAST_CONFIG))
+                .map(value -> Keys.number(value.toByteArray()))
+                .orElse(0L));
+    }
+
+    /** The configuration in the world state: a serialised common.ConfigEnvelope. */
+    Optional<ByteString> configuration() {
+        return use(open -> Optional.ofNullable(
+                        open.db().get(open.of(Table.STATE), StateKeys.entry(Space.CHANNEL, Space.CONFIGURATION_KEY)))
+                .map(stored -> StateKeys.entry(stored).value()));
+    }
+
+    /** The hash of a block's header, also of the last one before the first that is here. */
+    public Optional<ByteString> headerHash(long number) {
+        return number == base.height() - 1
+                ? Optional.of(base.currentHash())
+                : block(number)
+                        .map(stored -> BlockHash.ofHeader(parse(number, stored).getHeader()));
+    }
+
+    private static Optional<ByteString> wrap(byte @Nullable [] value) {
+        return Optional.ofNullable(value).map(UnsafeByteOperations::unsafeWrap);
+    }
+
+    public Block parse(long number, ByteString stored) {
+        try {
+            return Block.parseFrom(stored);
+        } catch (InvalidProtocolBufferException e) {
+            throw damaged("block " + number + " does not parse", e);
+        }
+    }
+
+    /** The change that the transaction at this place made to a public key. */
+    public KeyModification modification(Space space, ByteString key, Height place) {
+        Block block = parse(
+                place.block(),
+                block(place.block()).orElseThrow(() -> damaged("block " + place.block() + " is missing", null)));
+        try {
+            return Modifications.find(block.getData().getData((int) place.transaction()), space, key, place);
+        } catch (InvalidProtocolBufferException e) {
+            throw damaged("its history names transaction " + place + " for a key", e);
+        }
+    }
+
+    /** Writes the next block and its index entries. Not durable before {@link #sync}. */
+    public void write(Block block) {
+        List<ByteString> ids = block.getData().getDataList().stream()
+                .map(TransactionParser::id)
+                .toList();
+        write(block, true, ids, (open, batch) -> {});
+    }
+
+    /**
+     * Writes what follows from a block. Not durable before {@link #sync}.
+     *
+     * @param keep whether the block is to be stored, too, if it is not there yet
+     * @param ids those of its transactions, as {@link TransactionParser#id} finds them
+     */
+    public void write(Block block, boolean keep, List<ByteString> ids, Change consequences) {
+        boolean isNext = keep && block.getHeader().getNumber() == height;
+        write((open, batch) -> {
+            if (isNext) {
+                put(open, batch, block);
+            }
+            putIds(open, batch, block.getHeader().getNumber(), ids);
+            consequences.put(open, batch);
+        });
+        height += isNext ? 1 : 0;
+    }
+
+    private static void put(RocksTables open, WriteBatch batch, Block block) throws RocksDBException {
+        byte[] number = Keys.number(block.getHeader().getNumber());
+        batch.put(open.of(Table.BLOCKS), number, StoredBlock.of(block).toByteArray());
+        batch.put(open.of(Table.HASHES), BlockHash.ofHeader(block.getHeader()).toByteArray(), number);
+        if (StoredBlock.isConfiguration(block)) {
+            batch.put(open.of(Table.NOTES), ChainKeys.LAST_CONFIG, number);
+        }
+    }
+
+    /** Notes where the transactions are. The first place of an id counts, so the last one is put first. */
+    private static void putIds(RocksTables open, WriteBatch batch, long number, List<ByteString> ids)
+            throws RocksDBException {
+        for (int index = ids.size() - 1; index >= 0; index--) {
+            ByteString id = ids.get(index);
+            if (!id.isEmpty()) {
+                byte[] key = Keys.transaction(id);
+                byte[] known = open.db().get(open.of(Table.IDS), key);
+                TransactionPosition place = new TransactionPosition(number, index);
+                if (known == null
+                        || (known.length > 0 && ChainKeys.position(known).isAfter(place))) {
+                    batch.put(open.of(Table.IDS), key, ChainKeys.position(place));
+                }
+            }
+        }
+    }
+
+    /** Makes everything written so far survive a crash of the process and of the machine. */
+    @Override
+    public void sync() {
+        sync(height);
+    }
+}

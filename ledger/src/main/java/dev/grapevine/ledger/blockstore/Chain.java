@@ -1,0 +1,170 @@
+package dev.grapevine.ledger.blockstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.chain.LedgerException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+
+/**
+ * A chain for readers: the durable blocks, in the form in which they are served. Every method reads from disk and blocks
+ * its thread; any thread may call, the node's loop should not.
+ *
+ * <p>All methods throw {@link LedgerException} if the disk fails or what it holds is damaged, and {@link
+ * IllegalStateException} once the ledger is closed.
+ */
+public final class Chain {
+    /** How far back a chain is checked when it is opened: so many blocks, or fewer large ones, so that a start does not read gigabytes. */
+    private static final int TAIL = 16;
+
+    private static final int TAIL_BYTES = 1 << 20;
+
+    private final BlockStore store;
+    private volatile Tip tip;
+
+    public Chain(BlockStore store) {
+        this.store = store;
+        this.tip = recover(store);
+    }
+
+    private static Tip recover(BlockStore store) {
+        Optional<Long> last = store.last();
+        if (last.isEmpty()) {
+            return store.base().tip();
+        }
+        long height = last.get() + 1;
+        ByteString stored = store.block(last.get()).orElseThrow();
+        int tail = Math.min(TAIL, 1 + TAIL_BYTES / Math.max(1, stored.size()));
+        new ChainAudit(store).run(Math.max(store.base().height(), height - tail), height);
+        Block block = store.parse(last.get(), stored);
+        return new Tip(height, BlockHash.ofHeader(block.getHeader()));
+    }
+
+    /** Reads again how far the chain goes, after its store was opened anew. */
+    public void recover() {
+        Tip found = recover(store);
+        if (found.height() < tip.height()) {
+            throw store.damaged("its last " + (tip.height() - found.height()) + " blocks are gone", null);
+        }
+        tip = found;
+    }
+
+    public Tip tip() {
+        return tip;
+    }
+
+    public void advance(Tip durable) {
+        tip = durable;
+    }
+
+    /** Number of blocks durably stored, those before {@link #first} included. */
+    public long height() {
+        return tip.height();
+    }
+
+    /** Number of the first block that is here: 0, unless the chain was begun with a snapshot. */
+    public long first() {
+        return store.base().height();
+    }
+
+    /** Height and the last two header hashes. */
+    public ChainInfo info() {
+        Tip now = tip;
+        return now.height() == first()
+                ? store.base()
+                : new ChainInfo(
+                        now.height(),
+                        now.hash(),
+                        store.parse(now.height() - 1, block(now.height() - 1).orElseThrow())
+                                .getHeader()
+                                .getPreviousHash());
+    }
+
+    /** The serialised common.Block of this number (unsigned). */
+    public Optional<ByteString> block(long number) {
+        return isHere(number) ? store.block(number) : Optional.empty();
+    }
+
+    /** The serialised common.Block with this header hash. */
+    public Optional<ByteString> blockByHash(ByteString headerHash) {
+        return store.numberOf(headerHash).flatMap(this::block);
+    }
+
+    /** The block that holds the (first) transaction of this id. */
+    public Optional<ByteString> blockByTransaction(String transactionId) {
+        return store.positionOf(ByteString.copyFromUtf8(transactionId)).flatMap(position -> block(position.block()));
+    }
+
+    /** The (first) transaction of this id. */
+    public Optional<StoredTransaction> transaction(String transactionId) {
+        return store.positionOf(ByteString.copyFromUtf8(transactionId))
+                .flatMap(position -> block(position.block())
+                        .map(stored -> transaction(store.parse(position.block(), stored), position.index())));
+    }
+
+    /** Whether a transaction of this id was in a block before {@link #first}; there is nothing more to know of it here. */
+    public boolean isBeforeFirst(String transactionId) {
+        return store.isBeforeFirst(ByteString.copyFromUtf8(transactionId));
+    }
+
+    private static StoredTransaction transaction(Block block, int index) {
+        ByteString codes = block.getMetadata().getMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE);
+        return new StoredTransaction(
+                block.getData().getData(index),
+                block.getHeader().getNumber(),
+                index,
+                Byte.toUnsignedInt(codes.byteAt(index)));
+    }
+
+    /**
+     * Consecutive serialised blocks from {@code first} on, up to and including {@code last}, as far as they are stored and fit
+     * {@code maxBytes}; at least one if there is one.
+     */
+    public List<ByteString> blocks(long first, long last, long maxBytes) {
+        List<ByteString> found = new ArrayList<>();
+        long bytes = 0;
+        long number = first;
+        while (Long.compareUnsigned(number, last) <= 0 && isHere(number)) {
+            ByteString block = block(number).orElseThrow();
+            bytes += block.size();
+            if (bytes > maxBytes && !found.isEmpty()) {
+                break;
+            }
+            found.add(block);
+            number++;
+        }
+        return found;
+    }
+
+    /** Reads on from a block number, as a Deliver client does. */
+    public ChainCursor from(long number) {
+        return new ChainCursor(this, number);
+    }
+
+    /** The newest configuration block; none if that lies before {@link #first}. */
+    public Optional<ByteString> configBlock() {
+        return block(store.lastConfig());
+    }
+
+    /** The configuration that came with the snapshot which the chain was begun with: a serialised common.ConfigEnvelope. */
+    public ByteString firstConfiguration() {
+        return store.configuration()
+                .orElseThrow(() -> store.damaged("there is neither a configuration block nor a configuration", null));
+    }
+
+    /**
+     * Reads the whole chain and checks every link, every data hash and every index entry.
+     *
+     * @throws LedgerException at the first thing that is wrong
+     */
+    public AuditReport verify() {
+        return new ChainAudit(store).run(first(), height());
+    }
+
+    private boolean isHere(long number) {
+        return Long.compareUnsigned(number, tip.height()) < 0 && Long.compareUnsigned(number, first()) >= 0;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.grapevine.ledger.blockstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.proto.Sha256;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/** The keys and values that the block store writes beside its blocks. */
+public final class ChainKeys {
+    static final byte[] LAST_CONFIG = "last-config".getBytes(StandardCharsets.UTF_8);
+
+    /** Number of the first block whose transactions were indexed when it was written; earlier ones are indexed when they are validated. */
+    static final byte[] INDEXED_FROM = "indexed-from".getBytes(StandardCharsets.UTF_8);
+
+    /** Where a chain stood when it was begun with a snapshot: the blocks before are not here. */
+    static final byte[] BASE = "base".getBytes(StandardCharsets.UTF_8);
+
+    /** Number of the first block whose stored validation codes a rebuild does not take over. */
+    public static final byte[] JUDGED_ANEW_FROM = "judged-anew-from".getBytes(StandardCharsets.UTF_8);
+
+    private ChainKeys() {}
+
+    static byte[] base(ChainInfo base) {
+        return ByteBuffer.allocate(Long.BYTES
+                        + base.currentHash().size()
+                        + base.previousHash().size())
+                .putLong(base.height())
+                .put(base.currentHash().asReadOnlyByteBuffer())
+                .put(base.previousHash().asReadOnlyByteBuffer())
+                .array();
+    }
+
+    static ChainInfo base(byte[] value) {
+        ByteString hashes = ByteString.copyFrom(value).substring(Long.BYTES);
+        return new ChainInfo(Keys.number(value), hashes.substring(0, Sha256.LENGTH), hashes.substring(Sha256.LENGTH));
+    }
+
+    static byte[] position(TransactionPosition position) {
+        return ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                .putLong(position.block())
+                .putInt(position.index())
+                .array();
+    }
+
+    static TransactionPosition position(byte[] value) {
+        ByteBuffer buffer = ByteBuffer.wrap(value);
+        return new TransactionPosition(buffer.getLong(), buffer.getInt());
+    }
+
+    /** Whether a transaction's position is in a block before this one. A transaction from a snapshot has none, and counts as earlier. */
+    public static boolean isBefore(byte[] place, long block) {
+        return place.length == 0 || Long.compareUnsigned(position(place).block(), block) < 0;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.grapevine.ledger.blockstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.TransactionHeader;
+import java.util.Arrays;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockData;
+import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.hyperledger.fabric.protos.common.BlockMetadata;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+
+/**
+ * The form in which blocks are kept and served: header, data and orderer signatures as they came, every transaction marked
+ * NOT_VALIDATED and no commit hash. Those two metadata entries are what a committing peer says of a block, they are not
+ * signed by anybody: this peer repeats no other's claim, and puts in its own {@link ValidationResult} when the block is served.
+ */
+final class StoredBlock {
+    private static final byte NOT_VALIDATED = (byte) TxValidationCode.NOT_VALIDATED_VALUE;
+
+    private StoredBlock() {}
+
+    /** Only the fields Fabric knows are kept: nothing else of a block is covered by a hash or a signature. */
+    static Block of(Block received) {
+        BlockHeader header = received.getHeader();
+        BlockMetadata.Builder metadata =
+                BlockMetadata.newBuilder().addAllMetadata(received.getMetadata().getMetadataList());
+        while (metadata.getMetadataCount() <= BlockMetadataIndex.COMMIT_HASH_VALUE) {
+            metadata.addMetadata(ByteString.EMPTY);
+        }
+        metadata.setMetadata(
+                BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE,
+                notValidated(received.getData().getDataCount()));
+        metadata.setMetadata(BlockMetadataIndex.COMMIT_HASH_VALUE, ByteString.EMPTY);
+        return Block.newBuilder()
+                .setHeader(BlockHeader.newBuilder()
+                        .setNumber(header.getNumber())
+                        .setPreviousHash(header.getPreviousHash())
+                        .setDataHash(header.getDataHash()))
+                .setData(BlockData.newBuilder().addAllData(received.getData().getDataList()))
+                .setMetadata(metadata)
+                .build();
+    }
+
+    private static ByteString notValidated(int transactions) {
+        byte[] filter = new byte[transactions];
+        Arrays.fill(filter, NOT_VALIDATED);
+        return ByteString.copyFrom(filter);
+    }
+
+    /** Whether the block's single transaction is a channel configuration. */
+    static boolean isConfiguration(Block block) {
+        return block.getData().getDataCount() == 1
+                && TransactionHeader.of(block.getData().getData(0))
+                        .filter(TransactionHeader::isChannelConfiguration)
+                        .isPresent();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.grapevine.ledger.blockstore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.FieldCursor;
+import dev.grapevine.ledger.form.Fields;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockMetadata;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.hyperledger.fabric.protos.common.Metadata;
+
+/**
+ * Our own verdict about a block, kept beside it and put into its metadata when it is served.
+ *
+ * @param codes the validation code of each transaction, a byte each
+ * @param commitHash empty for the genesis block
+ */
+public record ValidationResult(ByteString codes, ByteString commitHash) {
+    public byte[] toBytes() {
+        byte[] length = {(byte) commitHash.size()};
+        return ByteString.copyFrom(length).concat(commitHash).concat(codes).toByteArray();
+    }
+
+    static ValidationResult parse(byte[] bytes) {
+        ByteString all = ByteString.copyFrom(bytes);
+        int end = 1 + bytes[0];
+        return new ValidationResult(all.substring(end), all.substring(1, end));
+    }
+
+    /**
+     * The block as it is served: with this verdict instead of "not validated". Header and data are not copied.
+     *
+     * @param stored a block as {@link StoredBlock} makes them: its metadata comes last and has all its entries
+     */
+    ByteString in(ByteString stored) throws InvalidProtocolBufferException {
+        FieldCursor fields = new FieldCursor(stored);
+        ByteString metadata = ByteString.EMPTY;
+        while (fields.next()) {
+            metadata = fields.number() == Block.METADATA_FIELD_NUMBER ? fields.field() : ByteString.EMPTY;
+        }
+        BlockMetadata.Builder judged = Block.parseFrom(metadata).getMetadata().toBuilder()
+                .setMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE, codes);
+        if (!commitHash.isEmpty()) {
+            judged.setMetadata(
+                    BlockMetadataIndex.COMMIT_HASH_VALUE,
+                    Metadata.newBuilder().setValue(commitHash).build().toByteString());
+        }
+        return stored.substring(0, stored.size() - metadata.size())
+                .concat(Fields.serialise(
+                        Block.METADATA_FIELD_NUMBER, judged.build().toByteString()));
+    }
+}

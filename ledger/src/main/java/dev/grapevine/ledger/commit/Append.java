@@ -1,0 +1,25 @@
+package dev.grapevine.ledger.commit;
+
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.ledger.ExaminedBlock;
+import dev.grapevine.ledger.blockstore.Tip;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A block on its way to the disk.
+ *
+ * @param examined the part of its validation that needs no state; null if nobody has begun with it
+ * @param done told when the block is durable
+ */
+record Append(
+        VerifiedBlock block, @Nullable CompletableFuture<ExaminedBlock> examined, Consumer<@Nullable Throwable> done) {
+    int size() {
+        return block.bytes().size();
+    }
+
+    Tip tip() {
+        return new Tip(block.number() + 1, block.headerHash());
+    }
+}

@@ -1,0 +1,25 @@
+package dev.grapevine.ledger.commit;
+
+/** Handles the blocks of a chain, on the thread that writes it. */
+@FunctionalInterface
+interface BlockWriter {
+    /** Writes the next block, not durably yet. */
+    void write(Append next);
+
+    /** Whether there is work left to do on blocks that have been written. */
+    default boolean isBehind() {
+        return false;
+    }
+
+    /**
+     * Does the next piece of that work.
+     *
+     * @return how many bytes of blocks it was about
+     */
+    default int catchUp() {
+        return 0;
+    }
+
+    /** Tells listeners of the work done so far, all of which is durable now. */
+    default void publish() {}
+}

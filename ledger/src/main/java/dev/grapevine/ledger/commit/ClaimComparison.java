@@ -1,0 +1,46 @@
+package dev.grapevine.ledger.commit;
+
+import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares our own verdicts with those that came with blocks from other peers. Nobody signs these: a difference is said and counted,
+ * and has no other effect.
+ */
+final class ClaimComparison {
+    private static final Logger LOG = LoggerFactory.getLogger(ClaimComparison.class);
+
+    /** After the first difference every commit hash differs: of so many blocks one is named. */
+    private static final int NAMED = 1000;
+
+    private final ChannelId channel;
+    private final Meters.Counter differing;
+    private int found;
+
+    /** @param differing counts blocks */
+    ClaimComparison(ChannelId channel, Meters.Counter differing) {
+        this.channel = channel;
+        this.differing = differing;
+    }
+
+    void compare(ValidatedBlock own) {
+        List<String> differences = ClaimedVerdict.of(own.block()).differences(own);
+        if (differences.isEmpty()) {
+            return;
+        }
+        differing.increment();
+        if (found++ % NAMED == 0) {
+            LOG.warn(
+                    "channel {}: the peer that gave us block {} says otherwise of it than we have found: {}. Compare commit"
+                            + " hashes with other organisations to see who is right",
+                    channel,
+                    Long.toUnsignedString(own.number()),
+                    differences);
+        }
+    }
+}

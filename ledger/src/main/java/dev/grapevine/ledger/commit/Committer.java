@@ -1,0 +1,211 @@
+package dev.grapevine.ledger.commit;
+
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.Tip;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.proto.Meters;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread that writes one chain. The thread writes all queued blocks, syncs the log once and then reports the blocks: under load one sync
+ * serves many blocks, without load a block waits for no other. When the queue is empty, the thread validates blocks that were only stored.
+ */
+final class Committer implements AutoCloseable {
+    /** More blocks than this under way is a fault of the caller, who is to keep few. */
+    static final int MAX_QUEUED = 4096;
+    /** A group ends here, so that the first of it does not wait long for its sync. */
+    private static final int GROUP_BYTES = 16 << 20;
+
+    /** The blocks to be written; an empty entry has this thread look around. */
+    private final BlockingQueue<Optional<Append>> queue = new LinkedBlockingQueue<>(MAX_QUEUED);
+
+    private final Chain chain;
+    private final BlockWriter writer;
+    private final Runnable sync;
+    private final Runnable recovery;
+    private final BiConsumer<Append, @Nullable Throwable> report;
+    private final Thread thread;
+    private final Meters.Counter syncs;
+    private final Meters.Counter bytes;
+    private final Meters.Histogram commitTime;
+    private Tip written;
+    /** Blocks below this were on the disk after its last error: they are given again, for nobody could say so. */
+    private long recovered;
+
+    private @Nullable RuntimeException failure;
+    private volatile boolean stopping;
+
+    /**
+     * @param sync makes durable what was written
+     * @param recovery has chain and writer begin anew with what is on the disk, or throws if that still fails
+     * @param report told the outcome of each append, in order, on this thread
+     */
+    Committer(
+            String channel,
+            Chain chain,
+            BlockWriter writer,
+            Runnable sync,
+            Runnable recovery,
+            Meters meters,
+            BiConsumer<Append, @Nullable Throwable> report) {
+        this.chain = chain;
+        this.writer = writer;
+        this.sync = sync;
+        this.recovery = recovery;
+        this.report = report;
+        this.written = chain.tip();
+        this.syncs = meters.counter("ledger_wal_syncs", "channel", channel);
+        this.bytes = meters.counter("ledger_appended_bytes", "channel", channel);
+        this.commitTime = meters.histogram("ledger_blockstorage_commit_time", "channel", channel);
+        this.thread = new Thread(this::run, "ledger-" + channel);
+        thread.setDaemon(true);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Queues a block; false if there is no room. */
+    boolean offer(Append append) {
+        return queue.offer(Optional.of(append));
+    }
+
+    private void run() {
+        try {
+            while (!stopping || !queue.isEmpty()) {
+                if (queue.isEmpty() && failure == null && writer.isBehind()) {
+                    catchUp();
+                } else {
+                    commit(nextGroup());
+                }
+            }
+        } catch (InterruptedException e) {
+            // Nobody interrupts this thread but a JVM that is being torn down; what was not acknowledged may be lost.
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void catchUp() {
+        try {
+            int size = 0;
+            while (size < GROUP_BYTES && queue.isEmpty() && writer.isBehind()) {
+                size += writer.catchUp();
+            }
+            syncAll();
+            writer.publish();
+        } catch (RuntimeException e) {
+            failure = e;
+        }
+    }
+
+    private List<Append> nextGroup() throws InterruptedException {
+        List<Append> group = new ArrayList<>();
+        int size = 0;
+        Optional<Append> next = queue.take();
+        while (next != null && next.isPresent()) {
+            group.add(next.get());
+            size += next.get().size();
+            next = size < GROUP_BYTES ? queue.poll() : null;
+        }
+        return group;
+    }
+
+    private void commit(List<Append> group) {
+        long start = System.nanoTime();
+        if (!group.isEmpty() && mayRecover(group.get(0))) {
+            recover();
+        }
+        int good = writeAll(group);
+        if (good > 0 && syncAll()) {
+            chain.advance(written);
+            writer.publish();
+            commitTime.observe((System.nanoTime() - start) / (double) TimeUnit.SECONDS.toNanos(1));
+        } else {
+            good = 0;
+        }
+        for (int index = 0; index < group.size(); index++) {
+            report.accept(group.get(index), index < good ? null : failure);
+        }
+    }
+
+    /** After an error of the disk all that was under way fails, before it is given again from the first block on. */
+    private boolean mayRecover(Append next) {
+        return (failure instanceof LedgerException || failure instanceof UncheckedIOException)
+                && next.block().number() == chain.tip().height();
+    }
+
+    private void recover() {
+        try {
+            recovery.run();
+            written = chain.tip();
+            recovered = written.height();
+            failure = null;
+        } catch (RuntimeException e) {
+            failure = e;
+        }
+    }
+
+    private int writeAll(List<Append> group) {
+        int good = 0;
+        try {
+            while (failure == null && good < group.size()) {
+                write(group.get(good));
+                good++;
+            }
+        } catch (RuntimeException e) {
+            failure = e;
+        }
+        return good;
+    }
+
+    private void write(Append append) {
+        VerifiedBlock block = append.block();
+        if (block.number() < recovered) {
+            return;
+        }
+        if (block.number() != written.height()) {
+            throw new IllegalArgumentException("the next block is " + written.height() + ", not " + block);
+        }
+        if (!block.previousHash().equals(written.hash())) {
+            throw new IllegalArgumentException(
+                    block + " does not follow the block before it: its previous hash is another");
+        }
+        writer.write(append);
+        bytes.add(block.bytes().size());
+        written = new Tip(block.number() + 1, block.headerHash());
+    }
+
+    private boolean syncAll() {
+        try {
+            sync.run();
+            syncs.increment();
+            return true;
+        } catch (RuntimeException e) {
+            failure = e;
+            return false;
+        }
+    }
+
+    /** Has the thread look whether there is work left to do on blocks that are stored. */
+    void wake() {
+        // With a full queue it does so anyway.
+        queue.offer(Optional.empty());
+    }
+
+    /** Finishes what is queued, then ends. */
+    @Override
+    public void close() throws InterruptedException {
+        stopping = true;
+        queue.put(Optional.empty());
+        thread.join();
+    }
+}

@@ -1,0 +1,242 @@
+package dev.grapevine.ledger.commit;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.ChainImport;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.export.SnapshotExport;
+import dev.grapevine.ledger.export.SnapshotFolders;
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.snapshot.LastBlock;
+import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.snapshot.SnapshotLoader;
+import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.time.Scheduler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.hyperledger.fabric.protos.common.Block;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's ledgers: one folder per channel below one root. Blocking file operations; call it where blocking is allowed. Safe
+ * from any thread as long as one channel is created, left or opened by one thread at a time.
+ */
+public final class LedgerDirectory implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LedgerDirectory.class);
+    private static final int READERS = 2;
+    /** Reads that wait; more are refused, and whoever asked for them asks again or asks another peer. */
+    private static final int MAX_WAITING_READS = 256;
+
+    private final ChannelFolders folders;
+    private final Meters meters;
+    private final ThreadPoolExecutor readers;
+    private final SnapshotExport snapshots;
+
+    private LedgerDirectory(ChannelFolders folders, SnapshotFolders snapshots, Meters meters) {
+        this.folders = folders;
+        this.snapshots = new SnapshotExport(snapshots);
+        this.meters = meters;
+        this.readers = new ThreadPoolExecutor(
+                READERS, READERS, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING_READS), task -> {
+                    Thread reader = new Thread(task, "ledger-reader");
+                    reader.setDaemon(true);
+                    return reader;
+                });
+        readers.allowCoreThreadTimeOut(true);
+    }
+
+    /**
+     * Opens the root folder, makes it if need be, and clears away what a crash left of a channel half created.
+     *
+     * @param snapshots where snapshots go, in a folder {@code completed/CHANNEL/BLOCK} each
+     * @throws IOException if the folder cannot be made or read
+     */
+    public static LedgerDirectory open(Path root, Path snapshots, Meters meters) throws IOException {
+        return new LedgerDirectory(ChannelFolders.open(root), SnapshotFolders.open(snapshots), meters);
+    }
+
+    /** The same with the snapshots in a folder of the root; no channel is called as that is. */
+    public static LedgerDirectory open(Path root, Meters meters) throws IOException {
+        return open(root, root.resolve("+snapshots"), meters);
+    }
+
+    /** The channels this node has joined and not left, by name. */
+    public List<ChannelId> joined() throws IOException {
+        return folders.list(false);
+    }
+
+    /** The channels this node has left; their chains are kept. */
+    public List<ChannelId> left() throws IOException {
+        return folders.list(true);
+    }
+
+    /** Whether there is a chain of this channel, left or not. */
+    public boolean contains(ChannelId channel) {
+        return folders.exists(channel);
+    }
+
+    /**
+     * Makes a ledger with the genesis block as its first. A crash leaves either the whole ledger or nothing. Whether it
+     * is a sensible genesis block of that channel is for the caller to check.
+     *
+     * @param genesis a serialised common.Block with number 0
+     * @throws IllegalArgumentException if that is not the first block of a chain
+     * @throws IllegalStateException if there is a ledger of this channel already
+     */
+    public void create(ChannelId channel, ByteString genesis) throws IOException {
+        Block block = firstBlock(channel, genesis);
+        create(channel, store -> store.write(block));
+        LOG.info("created the ledger of channel {}", channel);
+    }
+
+    /**
+     * Makes a ledger that goes on behind a snapshot. A crash leaves either the whole ledger or nothing. Takes minutes if the
+     * snapshot is large; an interrupt ends it.
+     *
+     * @param provider what the channel's signatures will be checked with
+     * @throws dev.grapevine.ledger.snapshot.InvalidSnapshotException if the snapshot's content is malformed
+     * @throws IllegalStateException if there is a ledger of this channel already
+     */
+    public void create(Snapshot snapshot, SignatureProvider provider) throws IOException {
+        ChannelId channel = snapshot.metadata().channel();
+        LastBlock last = snapshot.metadata().last();
+        create(channel, store -> {
+            store.begin(last);
+            SnapshotLoader.load(snapshot, new RocksStateStore(store), provider);
+        });
+        LOG.info("created the ledger of channel {} with a snapshot after block {}", channel, last.number());
+    }
+
+    /** Puts the beginning of a chain into an empty store. */
+    private interface Beginning {
+        void write(BlockStore store) throws IOException;
+    }
+
+    private void create(ChannelId channel, Beginning beginning) throws IOException {
+        if (contains(channel)) {
+            throw new IllegalStateException("there is a ledger of channel " + channel + " already");
+        }
+        Path unfinished = folders.begin(channel);
+        boolean complete = false;
+        try (BlockStore store = BlockStore.open(channel, unfinished)) {
+            beginning.write(store);
+            store.sync();
+            complete = true;
+        } finally {
+            if (!complete) {
+                folders.abandon(channel);
+            }
+        }
+        folders.finish(channel);
+    }
+
+    private static Block firstBlock(ChannelId channel, ByteString genesis) {
+        try {
+            Block block = Block.parseFrom(genesis);
+            if (block.getHeader().getNumber() != 0
+                    || !block.getHeader().getPreviousHash().isEmpty()
+                    || !block.getHeader().getDataHash().equals(BlockHash.ofData(block))) {
+                throw new IllegalArgumentException("not the genesis block of a chain (channel " + channel
+                        + "): it must have number 0, no previous hash and the hash of its data");
+            }
+            return block;
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("not a block (channel " + channel + "): " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Opens a channel's ledger only to append blocks from the node's own disk.
+     *
+     * @throws LedgerException if it is damaged or in use
+     */
+    public ChainImport importInto(ChannelId channel) {
+        return new ChainImport(BlockStore.open(channel, folders.of(channel)));
+    }
+
+    /** Opens a channel's ledger that stores blocks and does not validate them. */
+    public RocksLedger open(ChannelId channel, Scheduler loop) {
+        return open(channel, loop, null);
+    }
+
+    /**
+     * Opens a channel's ledger and checks its end. One process may have it open at a time.
+     *
+     * @param loop where its answers go
+     * @param validation how its blocks are validated; null if they are only stored
+     * @throws LedgerException if it is damaged or in use; the message says what to do
+     */
+    public RocksLedger open(ChannelId channel, Scheduler loop, @Nullable ValidationSettings validation) {
+        if (!contains(channel)) {
+            throw new IllegalStateException("there is no ledger of channel " + channel + "; join the channel first");
+        }
+        BlockStore store = BlockStore.open(channel, folders.of(channel));
+        RocksLedger ledger =
+                RocksLedger.open(channel, store, validation, snapshots, store::sync, loop, readers, meters);
+        LOG.info("opened the ledger of channel {} at height {}", channel, ledger.height());
+        return ledger;
+    }
+
+    /** Notes that the channel is left: it is not listed as joined any more; its chain stays. Close its ledger first. */
+    public void leave(ChannelId channel) throws IOException {
+        folders.markLeft(channel);
+    }
+
+    /**
+     * Takes a channel back that was left, with the chain as far as it went.
+     *
+     * @param genesis the serialised common.Block that the channel is joined with
+     * @throws IllegalArgumentException if that is not the first block of the chain that is here
+     * @throws LedgerException if the chain is damaged or in use
+     */
+    public void rejoin(ChannelId channel, ByteString genesis) throws IOException {
+        rejoin(channel, LastBlock.of(firstBlock(channel, genesis).getHeader()));
+    }
+
+    /**
+     * Takes a channel back that was left, with the chain as far as it went.
+     *
+     * @param known a block that the channel is known to have
+     * @throws IllegalArgumentException if the kept chain does not hold that block
+     * @throws LedgerException if the chain is damaged or in use
+     */
+    public void rejoin(ChannelId channel, LastBlock known) throws IOException {
+        Optional<ByteString> kept;
+        String extent;
+        try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
+            kept = store.headerHash(known.number());
+            long first = store.base().height();
+            extent = "has " + (store.height() - first) + " blocks from block " + first + " on";
+        }
+        if (!kept.equals(Optional.of(known.hash()))) {
+            String number = Long.toUnsignedString(known.number());
+            String difference = kept.map(hash -> "is of another channel of that name: its block " + number
+                            + " has the hash " + Hex.of(hash) + ", the one given " + Hex.of(known.hash()))
+                    .orElse(extent + ", and so cannot be compared with the block " + number + " that was given");
+            throw new IllegalArgumentException(
+                    "this node has left channel " + channel + " and kept its chain, which " + difference
+                            + "; to begin anew, move " + folders.of(channel).getParent() + " away");
+        }
+        folders.markJoined(channel);
+    }
+
+    /** Ends the threads that read and that write snapshots. The caller closes the ledgers first. */
+    @Override
+    public void close() {
+        readers.shutdownNow();
+        snapshots.close();
+    }
+}

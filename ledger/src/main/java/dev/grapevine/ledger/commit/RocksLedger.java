@@ -1,0 +1,359 @@
+package dev.grapevine.ledger.commit;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.Tip;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.export.SnapshotExport;
+import dev.grapevine.ledger.export.SnapshotRequests;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.simulator.PrivateValues;
+import dev.grapevine.ledger.statedb.ChannelState;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.Ledger;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One channel's chain in RocksDB. As a {@link Ledger} it belongs to the loop; {@link #chain} is for readers on other threads.
+ *
+ * <p>After an error of the disk every append fails until the disk works again, which the next append finds out. A block that does not follow
+ * ends the chain until the ledger is opened anew.
+ */
+public final class RocksLedger implements Ledger, AutoCloseable {
+    private final ChannelId channel;
+    private final Scheduler loop;
+    private final Executor readers;
+    private final BlockStore store;
+    private final Chain chain;
+    private final @Nullable Validation validation;
+    private final @Nullable SnapshotRequests snapshots;
+    private final @Nullable ChannelPrivateData privateData;
+    private final Committer committer;
+    private final Meters.Gauge heightGauge;
+    private final Meters.Gauge validatedHeight;
+    private final Meters.Gauge validationStopped;
+    private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<ValidatedBlock>> validationListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile Tip tip;
+
+    private RocksLedger(
+            ChannelId channel,
+            BlockStore store,
+            @Nullable ValidationSettings settings,
+            @Nullable SnapshotExport export,
+            Runnable sync,
+            Scheduler loop,
+            Executor readers,
+            Meters meters) {
+        this.channel = channel;
+        this.store = store;
+        this.loop = loop;
+        this.readers = readers;
+        this.chain = new Chain(store);
+        this.tip = chain.tip();
+        this.heightGauge = meters.gauge("ledger_blockchain_height", "channel", channel.name());
+        this.validatedHeight = meters.gauge("ledger_validated_height", "channel", channel.name());
+        this.validationStopped = meters.gauge("ledger_validation_stopped", "channel", channel.name());
+        this.validation = settings == null
+                ? null
+                : new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
+        this.privateData = validation == null ? null : validation.privateData(chain::height, loop);
+        this.snapshots =
+                validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
+        BlockWriter writer =
+                validation == null ? next -> store.write(next.block().block()) : validation;
+        this.committer = new Committer(channel.name(), chain, writer, sync, this::recover, meters, this::report);
+        heightGauge.set((double) tip.height());
+        validatedHeight.set((double) validatedHeight());
+    }
+
+    /**
+     * Opens a chain and closes its store if that fails.
+     *
+     * @param export where snapshots go; null for nowhere
+     * @param sync makes written data durable: {@link BlockStore#sync}, except in tests of a missing sync
+     */
+    static RocksLedger open(
+            ChannelId channel,
+            BlockStore store,
+            @Nullable ValidationSettings settings,
+            @Nullable SnapshotExport export,
+            Runnable sync,
+            Scheduler loop,
+            Executor readers,
+            Meters meters) {
+        RocksLedger ledger;
+        try {
+            ledger = new RocksLedger(channel, store, settings, export, sync, loop, readers, meters);
+        } catch (LedgerException e) {
+            store.close();
+            throw e;
+        }
+        ledger.committer.start();
+        return ledger;
+    }
+
+    public ChannelId channel() {
+        return channel;
+    }
+
+    /** The durable chain, for readers that may block. */
+    public Chain chain() {
+        return chain;
+    }
+
+    @Override
+    public long height() {
+        return tip.height();
+    }
+
+    @Override
+    public long first() {
+        return chain.first();
+    }
+
+    @Override
+    public ByteString lastHash() {
+        return tip.hash();
+    }
+
+    @Override
+    public void append(VerifiedBlock block, Consumer<@Nullable Throwable> done) {
+        if (closed.get()) {
+            loop.execute(() -> done.accept(closedFault()));
+        } else if (!committer.offer(
+                new Append(block, validation == null ? null : validation.examine(block.block()), done))) {
+            loop.execute(() -> done.accept(new IllegalStateException("more than " + Committer.MAX_QUEUED
+                    + " blocks of channel " + channel + " are waiting for the disk")));
+        }
+    }
+
+    private void recover() {
+        store.reopen();
+        chain.recover();
+        if (validation != null) {
+            validation.recover();
+        }
+    }
+
+    private void report(Append append, @Nullable Throwable failure) {
+        loop.execute(() -> {
+            if (failure == null) {
+                grow(append.tip());
+            }
+            append.done().accept(failure);
+        });
+    }
+
+    private void grow(Tip durable) {
+        tip = durable;
+        heightGauge.set((double) durable.height());
+        listeners.forEach(listener -> listener.accept(durable.height()));
+        changeListeners.forEach(Runnable::run);
+    }
+
+    /**
+     * Tells {@code listener} on the loop each time a block has become durable, with the new height. To miss none, register
+     * first and read then.
+     *
+     * @return ends the subscription; may be called from any thread, as this method may
+     */
+    public Runnable onHeight(LongConsumer listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    private void validated(List<ValidatedBlock> blocks) {
+        loop.execute(() -> {
+            for (ValidatedBlock block : blocks) {
+                validationListeners.forEach(listener -> listener.accept(block));
+            }
+            validatedHeight.set((double) validatedHeight());
+            validationStopped.set(obstacle().isPresent() ? 1 : 0);
+            changeListeners.forEach(Runnable::run);
+        });
+    }
+
+    /**
+     * How many blocks are served as they will stay: with their codes and commit hash, or without where they will never have any. Behind
+     * the chain's height while blocks of an earlier version are validated.
+     */
+    public long settledHeight() {
+        long height = chain.height();
+        return validation == null ? height : Math.min(height, validation.settledHeight());
+    }
+
+    /**
+     * Runs {@code listener} on the loop whenever the height or {@link #settledHeight} may have changed, and when the ledger has been
+     * closed.
+     *
+     * @return ends the subscription; may be called from any thread, as this method may
+     */
+    public Runnable onChange(Runnable listener) {
+        changeListeners.add(listener);
+        return () -> changeListeners.remove(listener);
+    }
+
+    /** Whether it has been closed: then nothing can be read any more. */
+    public boolean isClosed() {
+        return closed.get();
+    }
+
+    /**
+     * Tells {@code listener} on the loop what has come of each block, in their order, once that is durable. Nothing is told of a
+     * ledger that does not validate.
+     *
+     * @return ends the subscription; may be called from any thread, as this method may
+     */
+    public Runnable onValidated(Consumer<ValidatedBlock> listener) {
+        validationListeners.add(listener);
+        return () -> validationListeners.remove(listener);
+    }
+
+    /** Number of blocks that have been validated: all of them, but for moments, unless there is an {@link #obstacle} or a rebuild. */
+    public long validatedHeight() {
+        return validation == null ? 0 : validation.validatedHeight();
+    }
+
+    /** Why no block from now on will be validated; empty while they are. */
+    public Optional<String> obstacle() {
+        if (closed.get()) {
+            return Optional.of("the ledger of channel " + channel + " is closed");
+        }
+        return validation == null
+                ? Optional.of("this peer does not validate transactions")
+                : validation.channelState().obstacle();
+    }
+
+    /**
+     * The world state after the last block, for readers that may block.
+     *
+     * @throws IllegalStateException if there is none: blocks are not validated, or some are yet to be
+     */
+    public ChannelState currentState() {
+        Optional<String> obstacle = obstacle();
+        ChannelState state = state().filter(any -> obstacle.isEmpty())
+                .orElseThrow(() -> new IllegalStateException(
+                        "there is no state of channel " + channel + ": " + obstacle.orElse("")));
+        // In this order, since a block may be committed between the two reads.
+        long stored = chain.height();
+        long validated = validatedHeight();
+        if (validated < stored) {
+            throw new IllegalStateException("the state of channel " + channel + " is being computed: " + validated
+                    + " of " + stored + " blocks are worked in");
+        }
+        return state;
+    }
+
+    /**
+     * The state after the last block, with the private data that is here, to simulate transactions on. Close it.
+     *
+     * @throws IllegalStateException as {@link #currentState}
+     */
+    public LedgerMoment moment() {
+        return currentState()
+                .moment(privateData().map(ChannelPrivateData::values).orElse(PrivateValues.NONE));
+    }
+
+    /** The world state, for readers that may block; empty for a ledger that does not validate. */
+    public Optional<ChannelState> state() {
+        return Optional.ofNullable(validation).map(Validation::channelState);
+    }
+
+    /** The private data of the channel; empty if none is kept. */
+    public Optional<ChannelPrivateData> privateData() {
+        return Optional.ofNullable(privateData);
+    }
+
+    /** The snapshots that are asked for; none can be if the ledger does not validate. */
+    public Optional<SnapshotRequests> snapshots() {
+        return Optional.ofNullable(snapshots);
+    }
+
+    /**
+     * Has codes, state and indexes computed anew from the stored blocks, from now on until {@link ChannelState#savepoint} has reached
+     * the chain's height again. Blocks are appended and served meanwhile. If the process ends before, the next one goes on.
+     *
+     * @param from number of the first block whose signatures and reads are checked again; the codes of those before are taken over as
+     *     long as they lead to the stored commit hashes
+     * @throws IllegalStateException if the ledger does not validate, or began with a snapshot
+     */
+    public void rebuild(long from) {
+        if (validation == null) {
+            throw new IllegalStateException("the ledger of channel " + channel + " does not validate blocks");
+        }
+        if (chain.first() > 0) {
+            throw new IllegalStateException(
+                    "the ledger of channel " + channel + " began with a snapshot, and the blocks"
+                            + " before " + chain.first()
+                            + " are not here to compute its state from; leave the channel, move its"
+                            + " ledger away, and join it with a snapshot again");
+        }
+        validation.restart(from);
+        committer.wake();
+    }
+
+    @Override
+    public void read(
+            long first, long last, long maxBytes, BiConsumer<@Nullable List<ByteString>, @Nullable Throwable> done) {
+        ask(() -> chain.blocks(first, last, maxBytes), done);
+    }
+
+    /**
+     * Answers a question for which the disk is read.
+     *
+     * @param done told on the loop, with the answer or the failure
+     */
+    public <T> void ask(Supplier<T> question, BiConsumer<@Nullable T, @Nullable Throwable> done) {
+        try {
+            readers.execute(() -> {
+                try {
+                    T answer = question.get();
+                    loop.execute(() -> done.accept(answer, null));
+                } catch (RuntimeException e) {
+                    loop.execute(() -> done.accept(null, e));
+                }
+            });
+        } catch (RejectedExecutionException busy) {
+            loop.execute(() -> done.accept(null, busy));
+        }
+    }
+
+    private IllegalStateException closedFault() {
+        return new IllegalStateException("the ledger of channel " + channel + " is closed");
+    }
+
+    /** Writes what was appended, waits for readers and releases the files. Blocks; not for the loop. */
+    @Override
+    public void close() {
+        if (!closed.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            committer.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        privateData().ifPresent(ChannelPrivateData::close);
+        store.close();
+        loop.execute(() -> changeListeners.forEach(Runnable::run));
+    }
+}

@@ -1,0 +1,303 @@
+package dev.grapevine.ledger.commit;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.ledger.BlockValidator;
+import dev.grapevine.ledger.ChannelRules;
+import dev.grapevine.ledger.ExaminedBlock;
+import dev.grapevine.ledger.ValidationRun;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.blockstore.ValidationResult;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.export.SnapshotExport;
+import dev.grapevine.ledger.export.SnapshotRequests;
+import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.pvtstore.CurrentState;
+import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.pvtstore.PrivateTables;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.ChannelState;
+import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.time.Scheduler;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.ConfigEnvelope;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Validates the blocks of a chain on the thread that writes it. As long as blocks before them have not been validated, those of an
+ * earlier version for example, new ones are only stored: their turn comes when there is nothing else to write.
+ */
+final class Validation implements BlockWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(Validation.class);
+
+    /** Stored blocks that are validated between two messages about it. */
+    private static final int PROGRESS = 1000;
+
+    private final ChannelId channel;
+    private final BlockStore chain;
+    private final ValidationSettings settings;
+    private final @Nullable PrivateTables privateTables;
+    private volatile RocksStateStore state;
+    private final ClaimComparison claims;
+    private final TransactionCounts counts;
+    private final Consumer<List<ValidatedBlock>> listener;
+    private final List<ValidatedBlock> decided = new ArrayList<>();
+    private volatile long judged;
+    private volatile BlockValidator validator;
+    private ValidationRun backlog;
+    private volatile @Nullable String obstacle;
+    /** From which block on verdicts are wanted anew; null if the state is not to be rebuilt. */
+    private volatile @Nullable Long rebuildFrom;
+
+    /** @param listener told by {@link #publish} which blocks have been validated; of none also when there will be no more */
+    Validation(
+            ChannelId channel,
+            BlockStore chain,
+            ValidationSettings settings,
+            Meters meters,
+            Supplier<Instant> clock,
+            Consumer<List<ValidatedBlock>> listener) {
+        this.claims =
+                new ClaimComparison(channel, meters.counter("ledger_verdict_differences", "channel", channel.name()));
+        this.counts = new TransactionCounts(channel, meters);
+        this.channel = channel;
+        this.chain = chain;
+        this.settings = settings;
+        PrivateDataSettings privately = settings.privateData();
+        this.privateTables = privately == null ? null : new PrivateTables(channel, chain, privately, meters, clock);
+        this.state = openState();
+        this.listener = listener;
+        this.judged = chain.judgedHeight();
+        this.validator = begin();
+        this.backlog = new ValidationRun(validator, settings.workers());
+    }
+
+    /** Goes on with what is on the disk, after the chain's store was opened anew. */
+    void recover() {
+        if (privateTables != null) {
+            privateTables.count();
+        }
+        state = openState();
+        judged = chain.judgedHeight();
+        decided.clear();
+        validator = begin();
+        backlog = new ValidationRun(validator, settings.workers());
+    }
+
+    private RocksStateStore openState() {
+        return privateTables == null ? new RocksStateStore(chain) : new RocksStateStore(chain, privateTables::commit);
+    }
+
+    private BlockValidator begin() {
+        return new BlockValidator(state, settings.database(), new ChannelRules(configuration()));
+    }
+
+    /** The configuration after the last validated block, or the one that the channel begins with. */
+    private ChannelConfig configuration() {
+        StateEntry stored = state.get(Space.CHANNEL, Space.CONFIGURATION_KEY);
+        Verdict<ChannelConfig> config;
+        try {
+            config = stored == null
+                    ? ChannelConfig.ofBlock(load(0), settings.provider())
+                    : ChannelConfig.of(
+                            channel, ConfigEnvelope.parseFrom(stored.value()).getConfig(), settings.provider());
+        } catch (InvalidProtocolBufferException e) {
+            throw chain.damaged("the configuration in its state does not parse", e);
+        }
+        if (!config.isAccepted()) {
+            throw chain.damaged("the configuration in its state is refused: " + config.rejection(), null);
+        }
+        return config.value();
+    }
+
+    private Block load(long number) {
+        return chain.parse(
+                number, chain.block(number).orElseThrow(() -> chain.damaged("block " + number + " is missing", null)));
+    }
+
+    ChannelState channelState() {
+        return new ChannelState(chain, state, () -> obstacle);
+    }
+
+    /**
+     * The private data of the channel; null if none is kept.
+     *
+     * @param height number of blocks that are durable
+     * @param clock runs the upkeep
+     */
+    @Nullable
+    ChannelPrivateData privateData(LongSupplier height, Scheduler clock) {
+        return privateTables == null
+                ? null
+                : new ChannelPrivateData(
+                        privateTables,
+                        () -> new CurrentState(state, validator.rules().config(), obstacle),
+                        height,
+                        clock);
+    }
+
+    /**
+     * The snapshots that are asked for.
+     *
+     * @param folder where requests are kept
+     */
+    SnapshotRequests snapshots(SnapshotExport export, Path folder) {
+        return new SnapshotRequests(channel, chain, state, export, folder);
+    }
+
+    /**
+     * Has everything computed anew when there is nothing else to write. From any thread.
+     *
+     * @param from number of the first block whose verdict is not taken over
+     */
+    void restart(long from) {
+        rebuildFrom = from;
+    }
+
+    /** Begins with the part of a block's validation that needs no state; null if the workers refuse it. On any thread. */
+    @Nullable
+    CompletableFuture<ExaminedBlock> examine(Block block) {
+        try {
+            return validator.rules().examine(block, settings.workers());
+        } catch (RejectedExecutionException busy) {
+            return null;
+        }
+    }
+
+    /** Writes the next block, with its verdict if all blocks before it have one. */
+    @Override
+    public void write(Append next) {
+        Block block = next.block().block();
+        if (obstacle != null || state.savepoint().height() != block.getHeader().getNumber()) {
+            chain.write(block);
+            return;
+        }
+        if (attempt(() -> validator.commit(examined(next))) == null) {
+            chain.write(block);
+        }
+    }
+
+    /** Decides the next block; null if that is impossible, for whatever reason. Then blocks are only stored from there on. */
+    private @Nullable ValidatedBlock attempt(Supplier<ValidatedBlock> decision) {
+        try {
+            ValidatedBlock block = decision.get();
+            decided.add(block);
+            return block;
+        } catch (LedgerException e) {
+            throw e;
+        } catch (UndecidableException e) {
+            stop(String.valueOf(e.getMessage()), null);
+        } catch (RuntimeException e) {
+            stop("this is a fault of this program, please report it: " + e, e);
+        }
+        return null;
+    }
+
+    private ExaminedBlock examined(Append next) {
+        CompletableFuture<ExaminedBlock> begun = next.examined();
+        try {
+            return begun == null ? validator.rules().examine(next.block().block()) : begun.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RejectedExecutionException) {
+                return validator.rules().examine(next.block().block());
+            }
+            throw e;
+        }
+    }
+
+    private void stop(String why, @Nullable RuntimeException fault) {
+        obstacle = "block " + state.savepoint().height() + " cannot be validated: " + why;
+        LOG.error("channel {}: {}. Blocks are stored and passed on as before", channel, obstacle, fault);
+    }
+
+    @Override
+    public void publish() {
+        judged = Math.max(judged, state.savepoint().height());
+        decided.forEach(claims::compare);
+        decided.forEach(counts::count);
+        listener.accept(List.copyOf(decided));
+        decided.clear();
+    }
+
+    /** Number of blocks that are worked into the state. */
+    long validatedHeight() {
+        return rebuildFrom == null ? state.savepoint().height() : 0;
+    }
+
+    /** Number of blocks whose verdict is durable, or will never come. */
+    long settledHeight() {
+        return obstacle == null ? judged : Long.MAX_VALUE;
+    }
+
+    /** Whether there are stored blocks that have not been validated and can be. */
+    @Override
+    public boolean isBehind() {
+        return rebuildFrom != null || (obstacle == null && state.savepoint().height() < chain.height());
+    }
+
+    /** Validates the next of the stored blocks. */
+    @Override
+    public int catchUp() {
+        Long from = rebuildFrom;
+        if (from != null) {
+            state.clear(from);
+            validator = begin();
+            backlog = new ValidationRun(validator, settings.workers());
+            obstacle = null;
+            rebuildFrom = null;
+        }
+        ValidatedBlock block = attempt(this::decideStored);
+        if (block == null) {
+            return 0;
+        }
+        if (block.number() % PROGRESS == 0) {
+            LOG.info("validated block {} of channel {}, which has {} blocks", block.number(), channel, chain.height());
+        }
+        return block.block().getSerializedSize();
+    }
+
+    private ValidatedBlock decideStored() {
+        long next = state.savepoint().height() + backlog.size();
+        Optional<ValidationResult> earlier = backlog.size() == 0 ? chain.earlierJudgement(next) : Optional.empty();
+        if (earlier.isPresent()) {
+            Optional<ValidatedBlock> taken = validator.commit(
+                    load(next), earlier.get().codes(), earlier.get().commitHash());
+            if (taken.isPresent()) {
+                return taken.get();
+            }
+            LOG.warn(
+                    "channel {}: the stored verdict about block {} does not lead to its commit hash, so all from there"
+                            + " on are decided anew",
+                    channel,
+                    next);
+            chain.write(
+                    (open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM, Keys.number(next)));
+        }
+        for (long number = next; backlog.hasRoom() && number < chain.height(); number++) {
+            backlog.add(load(number));
+        }
+        return backlog.decide();
+    }
+}

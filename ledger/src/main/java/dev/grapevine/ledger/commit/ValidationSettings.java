@@ -1,0 +1,26 @@
+package dev.grapevine.ledger.commit;
+
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.state.StateDatabase;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a ledger validates.
+ *
+ * @param database what the channel's other peers keep their state in
+ * @param provider what signatures are checked with
+ * @param workers where they are checked: this is most of the work
+ * @param privateData how private data is kept; null for not at all
+ */
+public record ValidationSettings(
+        StateDatabase database,
+        SignatureProvider provider,
+        Executor workers,
+        @Nullable PrivateDataSettings privateData) {
+    /** For a ledger without private data. */
+    public ValidationSettings(StateDatabase database, SignatureProvider provider, Executor workers) {
+        this(database, provider, workers, null);
+    }
+}

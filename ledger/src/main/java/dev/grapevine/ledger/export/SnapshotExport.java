@@ -1,0 +1,103 @@
+package dev.grapevine.ledger.export;
+
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.rocks.DatabaseCopy;
+import dev.grapevine.ledger.snapshot.LastBlock;
+import dev.grapevine.ledger.snapshot.SnapshotWriter;
+import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.ledger.store.StoreView;
+import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes the snapshots of all channels, one after the other, out of copies of their databases: nobody waits for it. */
+public final class SnapshotExport implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotExport.class);
+    private static final int IDLE_SECONDS = 10;
+
+    private final SnapshotFolders folders;
+    private final ThreadPoolExecutor writer;
+
+    public SnapshotExport(SnapshotFolders folders) {
+        this.folders = folders;
+        this.writer =
+                new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+                    Thread thread = new Thread(task, "ledger-snapshots");
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        writer.allowCoreThreadTimeOut(true);
+    }
+
+    boolean isWritten(ChannelId channel, long block) {
+        return folders.exists(channel, block);
+    }
+
+    /**
+     * Writes a snapshot some time. An export that a stop interrupts begins anew at the node's next start.
+     *
+     * @param copy the database of the channel as it was after the block
+     * @param done told when there is nothing left to do, the snapshot being written or impossible to write
+     */
+    void write(ChannelId channel, long block, Path copy, Runnable done) {
+        try {
+            writer.execute(() -> {
+                if (Files.exists(copy)) {
+                    export(channel, block, copy);
+                }
+                if (!writer.isShutdown()) {
+                    done.run();
+                }
+            });
+        } catch (RejectedExecutionException stopping) {
+            LOG.debug("the snapshot of {} after block {} is written at the next start", channel, block);
+        }
+    }
+
+    private void export(ChannelId channel, long block, Path copy) {
+        try {
+            DatabaseCopy.complete(copy);
+            Path written = write(channel, block, copy);
+            LOG.info("the snapshot of {} after block {} is in {}", channel, block, written);
+        } catch (IOException | RuntimeException e) {
+            if (writer.isShutdown()) {
+                LOG.info("the snapshot of {} after block {} is written at the next start", channel, block);
+            } else {
+                LOG.error(
+                        "the snapshot of {} after block {} cannot be written, and is given up: {}; see to the disk,"
+                                + " and ask for one after a later block",
+                        channel,
+                        block,
+                        e.toString());
+            }
+        }
+    }
+
+    private Path write(ChannelId channel, long block, Path copy) throws IOException {
+        try (BlockStore chain = BlockStore.open(channel, copy);
+                StoreView view = new RocksStateStore(chain).view()) {
+            LastBlock last = chain.lastBlock(block);
+            return folders.write(channel, block, folder -> SnapshotWriter.write(folder, channel, last, view));
+        }
+    }
+
+    /** Stops writing. */
+    @Override
+    public void close() {
+        writer.shutdownNow();
+        try {
+            if (!writer.awaitTermination(IDLE_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("a snapshot is still being written");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

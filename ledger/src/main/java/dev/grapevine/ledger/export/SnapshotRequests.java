@@ -1,0 +1,176 @@
+package dev.grapevine.ledger.export;
+
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Verdict;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The snapshots of a channel that administrators have asked for, each after a certain block. When that block has been committed, the
+ * database is copied before the next one; the copy consists of links, so commits pause for a moment only, however large it is.
+ * {@link SnapshotExport} makes the snapshot out of it.
+ *
+ * <p>A request is a folder named after its block, which holds the copy once there is one. So requests survive restarts. Safe from any
+ * thread; everything here happens between two commits.
+ */
+public final class SnapshotRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequests.class);
+
+    /** More at once are a mistake. */
+    private static final int MAX_PENDING = 1000;
+
+    private final ChannelId channel;
+    private final BlockStore chain;
+    private final RocksStateStore state;
+    private final SnapshotExport export;
+    private final Path folder;
+    private final NavigableSet<Long> pending = new TreeSet<>(Long::compareUnsigned);
+
+    /** @param folder where requests are kept, on the same disk as the chain */
+    public SnapshotRequests(
+            ChannelId channel, BlockStore chain, RocksStateStore state, SnapshotExport export, Path folder) {
+        this.channel = channel;
+        this.chain = chain;
+        this.state = state;
+        this.export = export;
+        this.folder = folder;
+        state.onCommit(this::committed);
+        resume();
+    }
+
+    /** Goes on with the requests that there were when this ledger was last open. */
+    private void resume() {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        try (Stream<Path> requests = Files.list(folder)) {
+            requests.map(request -> request.getFileName().toString())
+                    .forEach(name -> pending.add(Long.parseUnsignedLong(name)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the requests for snapshots in " + folder + " cannot be read", e);
+        }
+        pending.stream().filter(block -> Files.exists(copy(block))).forEach(this::export);
+        committed(state.savepoint().height());
+    }
+
+    private Path copy(long block) {
+        return request(block).resolve("chain");
+    }
+
+    private Path request(long block) {
+        return folder.resolve(Long.toUnsignedString(block));
+    }
+
+    private void committed(long height) {
+        long last = height - 1;
+        if (pending.contains(last) && !Files.exists(copy(last))) {
+            take(last);
+        }
+    }
+
+    private void take(long block) {
+        try {
+            chain.copyTo(copy(block));
+            export(block);
+        } catch (RuntimeException e) {
+            LOG.error("no snapshot of {} is taken after block {}", channel, Long.toUnsignedString(block), e);
+            forget(block);
+        }
+    }
+
+    private void export(long block) {
+        export.write(
+                channel,
+                block,
+                copy(block),
+                () -> state.betweenCommits(() -> {
+                    forget(block);
+                    return block;
+                }));
+    }
+
+    private void forget(long block) {
+        pending.remove(block);
+        try {
+            ChannelFolders.delete(request(block));
+        } catch (IOException e) {
+            LOG.warn("a copy of the ledger of {} is left in {}; remove it", channel, request(block), e);
+        }
+    }
+
+    /**
+     * Asks for a snapshot.
+     *
+     * @param block after which one; 0 for the last that has been committed
+     * @return after which block it is taken; refusals are in Fabric's words
+     */
+    public Verdict<Long> submit(long block) {
+        return state.betweenCommits(() -> {
+            long last = state.savepoint().height() - 1;
+            long wanted = block == 0 ? last : block;
+            String refusal = refusal(wanted, last);
+            if (!refusal.isEmpty()) {
+                return Verdict.rejected("no-snapshot", refusal);
+            }
+            try {
+                PrivateFiles.createFolder(request(wanted));
+                ChannelFolders.sync(folder);
+            } catch (IOException e) {
+                return Verdict.rejected("not-noted", "the request cannot be noted: " + e);
+            }
+            pending.add(wanted);
+            committed(last + 1);
+            return Verdict.accepted(wanted);
+        });
+    }
+
+    private String refusal(long block, long last) {
+        String number = "block number " + Long.toUnsignedString(block);
+        if (last < 0) {
+            return "no block of channel " + channel + " has been validated yet";
+        }
+        if (Long.compareUnsigned(block, last) < 0) {
+            return "requested snapshot for " + number + " cannot be less than the last committed block number " + last;
+        }
+        if (pending.contains(block)) {
+            return "duplicate snapshot request for " + number;
+        }
+        if (export.isWritten(channel, block)) {
+            return "snapshot already generated for " + number;
+        }
+        return pending.size() < MAX_PENDING ? "" : "there are " + MAX_PENDING + " requests already";
+    }
+
+    /** Takes a request back. */
+    public Verdict<Long> cancel(long block) {
+        return state.betweenCommits(() -> {
+            if (!pending.contains(block)) {
+                return Verdict.rejected(
+                        "no-request", "no snapshot request exists for block number " + Long.toUnsignedString(block));
+            }
+            if (Files.exists(copy(block))) {
+                return Verdict.rejected(
+                        "too-late", "cannot cancel the snapshot request because it is under processing");
+            }
+            forget(block);
+            return Verdict.accepted(block);
+        });
+    }
+
+    /** The blocks after which snapshots are to be taken or are being written, in order. */
+    public List<Long> pending() {
+        return state.betweenCommits(() -> List.copyOf(pending));
+    }
+}

@@ -1,0 +1,269 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.policy.Policy;
+import dev.grapevine.ledger.definition.Definition;
+import dev.grapevine.ledger.privatedata.ExpectedSet;
+import dev.grapevine.ledger.privatedata.MissingCount;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.Receipt;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.privatedata.TransactionSets;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.simulator.PrivateValues;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.ChannelState;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.time.Scheduler;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
+import org.hyperledger.fabric.protos.gossip.PvtDataElement;
+import org.hyperledger.fabric.protos.gossip.PvtDataPayload;
+import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksIterator;
+
+/**
+ * The private data of a channel: the sets that wait for their transactions, the sets of committed blocks, the values, and the list of missing
+ * sets. Methods with a parameter {@code done} never block, and tell it on a thread of the ledger. The others read from disk: any thread may
+ * call them, the node's loop should not.
+ */
+public final class ChannelPrivateData implements AutoCloseable {
+    private final PrivateTables tables;
+    private final Supplier<CurrentState> state;
+    private final MissingScan scan;
+    private final PrivateIntake intake;
+    private final PushWriter writer;
+    final StoredPrivateValues values;
+    final PrivateUpkeep upkeep;
+
+    /**
+     * A pushed set that is stored.
+     *
+     * @param fresh whether the set is new here and waits for its transaction
+     * @param collection its definition; empty if the state has none yet
+     */
+    public record Kept(boolean fresh, Optional<Definition.Collection> collection) {}
+
+    /** @param height number of blocks that are here, also where the state is behind */
+    public ChannelPrivateData(
+            PrivateTables tables, Supplier<CurrentState> state, LongSupplier height, Scheduler clock) {
+        this.tables = tables;
+        this.state = state;
+        this.scan = new MissingScan(tables, state);
+        this.intake = new PrivateIntake(tables, state, height, scan);
+        this.writer = new PushWriter(tables.channel.name(), tables.chain::syncLog);
+        this.values = new StoredPrivateValues(tables, () -> state.get().store());
+        this.upkeep = new PrivateUpkeep(tables, state, scan, clock);
+    }
+
+    /**
+     * Stores a pushed set until its transaction is committed or it has waited too long.
+     *
+     * @param done told when the set is durable or refused, or with the failure
+     */
+    public void keep(PushedSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
+        writer.add(() -> intake.push(set, false), true, done);
+    }
+
+    /** As {@link #keep}, for a set that this peer has endorsed. Members may ask for it until its commit, so it is kept whoever they are. */
+    public void keepEndorsed(PushedSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
+        writer.add(() -> intake.push(set, true), true, done);
+    }
+
+    /**
+     * Takes the sets that came with a verified block, and finds out which others to ask for.
+     *
+     * @param attached the field {@code private_data} of the block's payload
+     * @param sender the PKI-ID of the peer that has sent those
+     * @param done told the sets of the block that are ours and not at hand; none if the block is committed by now
+     */
+    public void prepare(
+            Block block,
+            List<ByteString> attached,
+            ByteString sender,
+            BiConsumer<@Nullable List<MissingSet>, @Nullable Throwable> done) {
+        writer.add(() -> intake.prepare(block, attached, sender), false, done);
+    }
+
+    /** Takes a peer's answer: for each set the first payload that matches. */
+    public void offer(
+            Map<SetId, List<ByteString>> sets,
+            ByteString sender,
+            BiConsumer<@Nullable Map<SetId, Receipt>, @Nullable Throwable> done) {
+        writer.add(
+                () -> sets.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, set -> intake.offer(set.getKey(), set.getValue(), sender))),
+                true,
+                done);
+    }
+
+    /**
+     * Answers a peer that asks for private data. Sets that the peer may not have are left out. For a named transaction of which nothing is here
+     * it gets an element without a payload.
+     *
+     * @param mayHave whether the peer satisfies the member policy of a collection
+     * @param maxBytes most that is given; a single larger set goes alone, and sets that do not fit are left out
+     */
+    public List<PvtDataElement> find(List<PvtDataDigest> wanted, Predicate<Policy> mayHave, long maxBytes) {
+        long height = state.get().height();
+        List<PvtDataElement> found = search(mayHave).find(wanted, maxBytes, intake::expectedHash);
+        // A commit during the search moves sets out of the transient store, where the search may have missed them.
+        boolean overtaken = state.get()
+                .store()
+                .betweenCommits(() -> wanted.stream()
+                        .map(PvtDataDigest::getBlockSeq)
+                        .anyMatch(block -> Long.compareUnsigned(block, height) >= 0
+                                && state.get().isCommitted(block)));
+        return overtaken ? search(mayHave).find(wanted, maxBytes, intake::expectedHash) : found;
+    }
+
+    private PrivateSearch search(Predicate<Policy> mayHave) {
+        return new PrivateSearch(tables, state.get(), mayHave);
+    }
+
+    /** For each of consecutive blocks, the field {@code private_data} for a peer that fetches them; sets beyond so many bytes are left out. */
+    public List<List<ByteString>> attachments(long first, int count, Predicate<Policy> mayHave, long maxBytes) {
+        PrivateSearch search = search(mayHave);
+        List<List<ByteString>> blocks = new ArrayList<>();
+        long room = maxBytes;
+        for (int index = 0; index < count; index++) {
+            List<ByteString> payloads = TransactionSets.join(search.forPeer(first + index, room)).entrySet().stream()
+                    .map(sets -> PvtDataPayload.newBuilder()
+                            .setTxSeqInBlock(sets.getKey())
+                            .setPayload(sets.getValue().toByteString())
+                            .build()
+                            .toByteString())
+                    .toList();
+            room -= payloads.stream().mapToLong(ByteString::size).sum();
+            blocks.add(payloads);
+        }
+        return blocks;
+    }
+
+    /**
+     * The sets of a block that a client may have, by the positions of their transactions.
+     *
+     * @param mayHave whether the client satisfies the member policy of a collection
+     * @param implicitForAll whether every reader gets the implicit collections of this organisation, as on a Go peer
+     */
+    public Map<Long, TxPvtReadWriteSet> forClient(long block, Predicate<Policy> mayHave, boolean implicitForAll) {
+        PrivateSearch search = search(mayHave);
+        return TransactionSets.join(search.ofBlock(block, Long.MAX_VALUE, search.forClient(implicitForAll)));
+    }
+
+    /** Since when a set of a block is missing that {@link #forClient} would give; empty if no such set is missing. */
+    public Optional<Instant> missingSince(long block, Predicate<Policy> mayHave, boolean implicitForAll) {
+        PrivateSearch search = search(mayHave);
+        return search.ids(Table.PRIVATE_MISSING, block).stream()
+                .filter(search.forClient(implicitForAll))
+                .flatMap(set -> tables.note(set).stream())
+                .map(note -> Instant.ofEpochSecond(note.since()))
+                .findFirst();
+    }
+
+    /** Whether the state has yet to reach a block, as during a rebuild; until then nobody gets the block's sets. Does not block. */
+    public boolean isPending(long block) {
+        CurrentState now = state.get();
+        return now.obstacle() == null && !now.isCommitted(block);
+    }
+
+    /** Whether a collection is defined. */
+    public boolean exists(Space collection) {
+        return state.get().definition(collection).isPresent();
+    }
+
+    /** Whether somebody is a member of a collection today; {@code satisfies} judges the member policy. */
+    public boolean isMember(Space collection, Predicate<Policy> satisfies) {
+        return search(satisfies).isMemberOf(collection);
+    }
+
+    /** The private data that a committed transaction wrote to a collection, without purged keys; empty if it is not here or has expired. */
+    public Optional<ByteString> set(Height place, Space collection) {
+        return tables.set(new SetId(place, collection));
+    }
+
+    /** The entry of a private key with its plain value; empty if the key does not exist or its value is not here. */
+    public Optional<StateEntry> value(Space collection, ByteString key) {
+        return values.value(collection, key);
+    }
+
+    /** Consecutive keys whose values are here, as {@link ChannelState#range} gives public keys. Reads the whole collection. */
+    public List<ChannelState.KeyedEntry> range(
+            Space collection, ByteString start, ByteString end, int limit, long maxBytes) {
+        return values.range(collection, start, end, limit, maxBytes);
+    }
+
+    /**
+     * Missing sets, the newest first.
+     *
+     * @param after the last set of the page before; null to begin
+     */
+    public List<MissingSet> missing(@Nullable SetId after, int limit) {
+        CurrentState now = state.get();
+        Predicate<SetId> complete = scan.complete();
+        Map<SetId, MissingNote> notes = new LinkedHashMap<>();
+        tables.chain.run(open -> {
+            try (RocksIterator rows = open.db().newIterator(open.of(Table.PRIVATE_MISSING))) {
+                rows.seekForPrev(after == null ? Keys.number(now.height()) : PrivateRows.set(after));
+                for (;
+                        rows.isValid() && notes.size() < limit && complete.test(PrivateRows.set(rows.key()));
+                        rows.prev()) {
+                    SetId id = PrivateRows.set(rows.key());
+                    if (!id.equals(after)) {
+                        notes.put(id, MissingNote.parse(rows.value()).expecting(ExpectedSet.NOTHING));
+                    }
+                }
+                rows.status();
+            }
+        });
+        CollectionLookup collections = new CollectionLookup(tables.chain, now);
+        List<MissingSet> page = new ArrayList<>();
+        notes.forEach((id, note) -> page.add(new MissingSet(
+                id,
+                note.transaction(),
+                Instant.ofEpochSecond(note.since()),
+                note.expiry(),
+                collections.members(id),
+                Set.of())));
+        return page;
+    }
+
+    /** The private values, for simulations. */
+    public PrivateValues values() {
+        return values;
+    }
+
+    /** The collections that lack sets. Does not block. */
+    public List<MissingCount> missingCounts() {
+        return tables.counts.list();
+    }
+
+    /** Adds a listener; the result removes it. */
+    public Runnable listen(PrivateDataListener listener) {
+        return tables.listen(listener);
+    }
+
+    @Override
+    public void close() {
+        upkeep.close();
+        writer.close();
+    }
+}

@@ -1,0 +1,142 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Height;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Takes removed private data out of the database's files. RocksDB only marks a deletion: the bytes stay in logs and tables until those are
+ * written anew, which for old tables may be never. The order for an erasure is a row, so it survives restarts.
+ */
+final class Erasure implements AutoCloseable {
+    /** Expiries come with nearly every block, so their erasures are gathered. */
+    static final Duration AFTER_EXPIRY = Duration.ofHours(22);
+    /** A push that names a purged key may belong to a transaction that writes the key anew, and gets this long to be ordered. */
+    private static final Duration GRACE = Duration.ofMinutes(30);
+    /** Seconds to wait for simulations that still read the state from before a removal. */
+    private static final int PATIENCE = 60;
+
+    private static final byte[] ORDERED = "erasure-ordered".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] BEGUN = "erasure-begun".getBytes(StandardCharsets.UTF_8);
+
+    private final PrivateTables tables;
+    private final Supplier<CurrentState> state;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final CompactRangeOptions compaction = new CompactRangeOptions()
+            .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
+            .setExclusiveManualCompaction(false);
+
+    Erasure(PrivateTables tables, Supplier<CurrentState> state) {
+        this.tables = tables;
+        this.state = state;
+    }
+
+    /** Orders an erasure for the first look after a moment, unless an earlier one is ordered. */
+    static void order(PrivateBatch changes, Instant due) throws RocksDBException {
+        if (!isOrdered(changes.open, due)) {
+            put(changes, ORDERED, due);
+        }
+    }
+
+    private static void put(PrivateBatch changes, byte[] key, Instant moment) throws RocksDBException {
+        changes.batch.put(changes.open.of(Table.NOTES), key, Keys.number(moment.getEpochSecond()));
+    }
+
+    private static boolean isOrdered(RocksTables open, Instant by) throws RocksDBException {
+        byte[] due = TableRows.get(open, Table.NOTES, ORDERED);
+        return due != null && Keys.number(due) <= by.getEpochSecond();
+    }
+
+    /** Carries out an erasure that is due or was interrupted. Rewrites all private data of the channel, so it may take long. */
+    void look() {
+        Instant now = tables.now();
+        if (!tables.chain.use(open -> isOrdered(open, now) || TableRows.get(open, Table.NOTES, BEGUN) != null)) {
+            return;
+        }
+        write(changes -> {
+            changes.batch.delete(changes.open.of(Table.NOTES), ORDERED);
+            put(changes, BEGUN, now);
+        });
+        removePushes(now);
+        if (awaitReaders()) {
+            tables.chain.run(open -> {
+                open.flush();
+                for (Table table : List.of(Table.TRANSIENT, Table.PRIVATE_SETS, Table.PRIVATE_KEYS)) {
+                    open.db().compactRange(open.of(table), null, null, compaction);
+                }
+            });
+            write(changes -> changes.batch.delete(changes.open.of(Table.NOTES), BEGUN));
+        }
+    }
+
+    /** Sets that no transaction has claimed may name purged keys too. */
+    private void removePushes(Instant now) {
+        for (TransientStore.Entry push : tables.pushed.entries()) {
+            Set<ByteString> keys = tables.pushed
+                    .set(push)
+                    .flatMap(PrivateSet::read)
+                    .map(PrivateSet::keyHashes)
+                    .orElse(Set.of());
+            write(changes -> {
+                if (changes.purgedSince(push.collection(), keys, Height.ofBlock(push.height()))
+                        .isEmpty()) {
+                    return;
+                }
+                if (push.arrival().plus(GRACE).isAfter(now)) {
+                    put(changes, ORDERED, now);
+                } else {
+                    tables.pushed.remove(changes.open, changes.batch, push);
+                }
+            });
+        }
+    }
+
+    /** A compaction keeps whatever an open snapshot of the database can still see. */
+    private boolean awaitReaders() {
+        long sequence = tables.chain.use(open -> open.db().getLatestSequenceNumber());
+        try {
+            for (int second = 0; second < PATIENCE; second++) {
+                long oldest = tables.chain.use(open -> open.db().getLongProperty("rocksdb.oldest-snapshot-sequence"));
+                if (oldest == 0 || oldest >= sequence) {
+                    return true;
+                }
+                if (closed.await(1, TimeUnit.SECONDS)) {
+                    return false;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    private void write(PrivateTables.Change change) {
+        state.get().betweenCommits(() -> tables.write(change));
+    }
+
+    /** Interrupts an erasure, which the next start begins anew. From any thread. */
+    void cancel() {
+        closed.countDown();
+        compaction.setCanceled(true);
+    }
+
+    /** Call this when no erasure runs any more. */
+    @Override
+    public void close() {
+        compaction.close();
+    }
+}

@@ -1,0 +1,172 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.StateKeys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Changes of private data on their way into the database. A set is either stored or noted as missing; both kinds have a mention for each of
+ * their keys, by which a purge finds them, and a row that makes them expire.
+ */
+final class PrivateBatch {
+    private static final byte[] NOTHING = new byte[0];
+
+    final RocksTables open;
+    final WriteBatch batch;
+    private final MissingCounts counts;
+    /** The notes that this batch has changed, which the database does not show yet. */
+    private final Map<SetId, Optional<MissingNote>> notes = new HashMap<>();
+
+    private final Set<SetId> removed = new HashSet<>();
+
+    PrivateBatch(RocksTables open, WriteBatch batch, MissingCounts counts) {
+        this.open = open;
+        this.batch = batch;
+        this.counts = counts;
+    }
+
+    Optional<PrivateSet> stored(SetId set) throws RocksDBException {
+        byte[] bytes = removed.contains(set) ? null : TableRows.get(open, Table.PRIVATE_SETS, PrivateRows.set(set));
+        return Optional.ofNullable(bytes).map(UnsafeByteOperations::unsafeWrap).flatMap(PrivateSet::read);
+    }
+
+    boolean isStored(SetId set) {
+        return open.db().keyExists(open.of(Table.PRIVATE_SETS), PrivateRows.set(set));
+    }
+
+    Optional<MissingNote> note(SetId set) throws RocksDBException {
+        Optional<MissingNote> changed = notes.get(set);
+        return changed != null
+                ? changed
+                : Optional.ofNullable(TableRows.get(open, Table.PRIVATE_MISSING, PrivateRows.set(set)))
+                        .map(MissingNote::parse);
+    }
+
+    /** Stores a set in place of its note, if it has one. */
+    void store(SetId id, PrivateSet set, long expiry) throws RocksDBException {
+        removeNote(id);
+        batch.put(open.of(Table.PRIVATE_SETS), PrivateRows.set(id), set.bytes().toByteArray());
+        index(id, set.keyHashes(), expiry);
+    }
+
+    /** Notes a set as missing. A set of which every key is purged is known without asking anybody, and is stored as an empty set. */
+    void noteMissing(SetId id, MissingNote note) throws RocksDBException {
+        Set<ByteString> keys = note.expected().keys();
+        if (keys.isEmpty()) {
+            store(id, PrivateSet.EMPTY, note.expiry());
+            return;
+        }
+        removeNote(id);
+        notes.put(id, Optional.of(note));
+        counts.add(id.collection(), note.since(), 1);
+        batch.put(open.of(Table.PRIVATE_MISSING), PrivateRows.set(id), note.toBytes());
+        index(id, keys, note.expiry());
+    }
+
+    private void index(SetId id, Set<ByteString> keys, long expiry) throws RocksDBException {
+        for (ByteString key : keys) {
+            batch.put(open.of(Table.PRIVATE_KEYS), PrivateRows.mention(id.collection(), key, id.place()), NOTHING);
+        }
+        if (expiry != 0) {
+            batch.put(open.of(Table.PRIVATE_EXPIRIES), PrivateRows.expiry(expiry, id), NOTHING);
+        }
+    }
+
+    private void removeNote(SetId id) throws RocksDBException {
+        Optional<MissingNote> note = note(id);
+        if (note.isPresent()) {
+            notes.put(id, Optional.empty());
+            counts.add(id.collection(), note.get().since(), -1);
+            batch.delete(open.of(Table.PRIVATE_MISSING), PrivateRows.set(id));
+            removeMentions(id, note.get().expected().keys());
+        }
+    }
+
+    private void removeMentions(SetId id, Set<ByteString> keys) throws RocksDBException {
+        for (ByteString key : keys) {
+            batch.delete(open.of(Table.PRIVATE_KEYS), PrivateRows.mention(id.collection(), key, id.place()));
+        }
+    }
+
+    /** Removes a set, stored or missing. */
+    void remove(SetId id) throws RocksDBException {
+        removeNote(id);
+        removeMentions(id, stored(id).map(PrivateSet::keyHashes).orElse(Set.of()));
+        batch.delete(open.of(Table.PRIVATE_SETS), PrivateRows.set(id));
+        removed.add(id);
+    }
+
+    /**
+     * Makes those values of a set readable whose hashes the state has. Older values leave the state alone.
+     *
+     * @param hashed the entry of a key hash in the state; null for none
+     * @return the plain keys of these values
+     */
+    List<ByteString> putValues(Space collection, PrivateSet set, Function<ByteString, @Nullable StateEntry> hashed)
+            throws RocksDBException {
+        List<ByteString> keys = new ArrayList<>();
+        for (PrivateSet.Write write : set.writes()) {
+            StateEntry entry = hashed.apply(write.keyHash());
+            if (entry != null && !write.value().isEmpty() && write.valueHash().equals(entry.value())) {
+                batch.put(
+                        open.of(Table.PRIVATE_KEYS),
+                        StateKeys.entry(collection, write.keyHash()),
+                        PrivateRows.value(write.key(), write.value()));
+                keys.add(write.key());
+            }
+        }
+        return keys;
+    }
+
+    /** Removes the value of a key hash, and returns the plain key. Few hashes have a value here, and a tombstone takes space too. */
+    Optional<ByteString> removeValue(Space collection, ByteString keyHash) throws RocksDBException {
+        byte[] key = StateKeys.entry(collection, keyHash);
+        byte[] row = TableRows.get(open, Table.PRIVATE_KEYS, key);
+        if (row != null) {
+            batch.delete(open.of(Table.PRIVATE_KEYS), key);
+        }
+        return Optional.ofNullable(row).map(PrivateRows::keyOf);
+    }
+
+    void markPurged(Space collection, ByteString keyHash, Height place) throws RocksDBException {
+        batch.put(open.of(Table.PRIVATE_KEYS), PrivateRows.mention(collection, keyHash, place), PrivateRows.PURGED);
+    }
+
+    /** Those of some key hashes that were purged at a place or later. A purge leaves no earlier mention, so its mark is the next row. */
+    Set<ByteString> purgedSince(Space collection, Set<ByteString> keyHashes, Height place) throws RocksDBException {
+        Set<ByteString> purged = new HashSet<>();
+        try (RocksIterator rows = open.db().newIterator(open.of(Table.PRIVATE_KEYS))) {
+            for (ByteString keyHash : keyHashes) {
+                rows.seek(PrivateRows.mention(collection, keyHash, place));
+                rows.status();
+                if (rows.isValid()
+                        && TableRows.beginsWith(rows.key(), StateKeys.entry(collection, keyHash))
+                        && Arrays.equals(rows.value(), PrivateRows.PURGED)) {
+                    purged.add(keyHash);
+                }
+            }
+        }
+        return purged;
+    }
+}

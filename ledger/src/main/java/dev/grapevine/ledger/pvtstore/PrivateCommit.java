@@ -1,0 +1,146 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.definition.CollectionHistory;
+import dev.grapevine.ledger.definition.Definition;
+import dev.grapevine.ledger.privatedata.ExpectedSet;
+import dev.grapevine.ledger.privatedata.HashedSet;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.store.Expiry;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.rocksdb.RocksDBException;
+
+/**
+ * The effects of one block on private data, in the block's own batch: expired sets and purged keys go, and each transaction claims the sets
+ * that were pushed for it. A set that is not at hand is noted as missing; nothing waits.
+ */
+final class PrivateCommit {
+    private final PrivateTables tables;
+    private final PrivateBatch changes;
+    private final ValidatedBlock block;
+    private final Purges purges;
+    private final List<MissingSet> missing = new ArrayList<>();
+
+    PrivateCommit(PrivateTables tables, PrivateBatch changes, ValidatedBlock block) {
+        this.tables = tables;
+        this.changes = changes;
+        this.block = block;
+        this.purges = new Purges(tables, changes, block.number(), block.privateSets());
+    }
+
+    /** Adds everything to the batch. */
+    void add() throws RocksDBException {
+        removeValues();
+        removeExpiredSets();
+        purges.add();
+        for (HashedSet set : block.privateSets()) {
+            claim(set);
+        }
+        removePushes();
+        for (CollectionHistory.Change change : block.collections()) {
+            followMembers(change);
+        }
+        if (!missing.isEmpty()) {
+            tables.tell(listener -> listener.missing(missing));
+        }
+    }
+
+    /** A plain value goes with its hash. */
+    private void removeValues() throws RocksDBException {
+        for (var space : block.updates().spaces().entrySet()) {
+            if (!space.getKey().isPublic()) {
+                for (var change : space.getValue().entrySet()) {
+                    if (change.getValue().isDeletion()) {
+                        changes.removeValue(space.getKey(), change.getKey());
+                    }
+                }
+            }
+        }
+        for (Expiry expired : block.expired()) {
+            changes.removeValue(expired.space(), expired.key());
+        }
+    }
+
+    private void removeExpiredSets() throws RocksDBException {
+        List<byte[]> due = TableRows.keys(changes.open, Table.PRIVATE_EXPIRIES, Keys.number(block.number()));
+        for (byte[] expiry : due) {
+            changes.batch.delete(changes.open.of(Table.PRIVATE_EXPIRIES), expiry);
+            changes.remove(PrivateRows.expiring(expiry));
+        }
+        // An endorser from outside the collection has no set, and has had the bytes in its transient store.
+        if (!due.isEmpty() || !block.expired().isEmpty()) {
+            Erasure.order(changes, tables.now().plus(Erasure.AFTER_EXPIRY));
+        }
+    }
+
+    private void claim(HashedSet hashed) throws RocksDBException {
+        SetId id = hashed.in(block.number());
+        Definition.Collection collection = hashed.collection();
+        // Where the state is computed anew, the set has been stored or noted since the first time.
+        Optional<PrivateSet> set = changes.stored(id);
+        if (set.isEmpty() && collection != null && tables.keeps(collection)) {
+            ExpectedSet expected = ExpectedSet.of(hashed.hashes()).without(key -> purges.isPurged(id, key));
+            set = tables.pushed
+                    .find(
+                            changes.open,
+                            hashed.id(),
+                            id.collection(),
+                            hashed.hashes().privateHash())
+                    .flatMap(expected::match);
+            if (set.isPresent()) {
+                changes.store(id, set.get(), collection.expiry(block.number()));
+            } else if (hashed.valid() && changes.note(id).isEmpty()) {
+                noteMissing(hashed, collection, expected);
+            }
+        }
+        if (set.isPresent() && hashed.valid()) {
+            changes.putValues(id.collection(), set.get(), key -> block.updates().get(id.collection(), key));
+        }
+    }
+
+    private void noteMissing(HashedSet hashed, Definition.Collection collection, ExpectedSet expected)
+            throws RocksDBException {
+        MissingSet set = hashed.missingIn(block.number(), collection, tables.now());
+        changes.noteMissing(
+                set.id(), new MissingNote(hashed.id(), set.since().getEpochSecond(), set.expiry(), expected));
+        if (!expected.keys().isEmpty()) {
+            missing.add(set);
+        }
+    }
+
+    private void removePushes() throws RocksDBException {
+        for (ByteString transaction :
+                block.privateSets().stream().map(HashedSet::id).collect(Collectors.toSet())) {
+            tables.pushed.remove(changes.open, changes.batch, transaction);
+        }
+        int retention = tables.settings.retention();
+        if (block.number() % retention == 0 && block.number() >= 2L * retention) {
+            tables.pushed.removeBelow(changes.open, changes.batch, block.number() - retention);
+        }
+    }
+
+    /** An organisation that becomes a member of a collection is entitled to all its old sets. */
+    private void followMembers(CollectionHistory.Change change) throws RocksDBException {
+        Map<ByteString, Definition.Collection> before =
+                CollectionVersions.read(changes.open, change.chaincode()).newest();
+        boolean admitted = CollectionVersions.parse(change.definition(), change.chaincode()).entrySet().stream()
+                .filter(collection -> before.containsKey(collection.getKey()) && tables.keeps(collection.getValue()))
+                .anyMatch(collection -> !tables.keeps(Objects.requireNonNull(before.get(collection.getKey()))));
+        if (admitted) {
+            MissingScan.order(changes);
+        }
+        tables.tell(PrivateDataListener::listChanged);
+    }
+}

@@ -1,0 +1,241 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.blockstore.TransactionPosition;
+import dev.grapevine.ledger.definition.Definition;
+import dev.grapevine.ledger.privatedata.HashedSet;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.privatedata.Receipt;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.privatedata.TransactionSets;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.Verdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.common.Block;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes sets from other peers, whether pushed, asked for, or sent with a block. A set whose block is still to come goes into the transient
+ * store, where the commit claims it. A set that is missing from a committed block is applied in a batch of its own. One thread at a time.
+ */
+final class PrivateIntake {
+    /** Sets of verified blocks that are remembered until their commit. */
+    private static final int MAX_UPCOMING = 4096;
+    /** A transaction that has not been ordered after this time probably never will be. */
+    private static final Duration STALE = Duration.ofMinutes(10);
+    /** An eviction reads the notes of all pushed sets. */
+    private static final Duration BETWEEN_EVICTIONS = Duration.ofSeconds(10);
+
+    private final PrivateTables tables;
+    private final Supplier<CurrentState> state;
+    private final LongSupplier height;
+    private final MissingScan scan;
+    private final ConcurrentNavigableMap<SetId, Upcoming> upcoming = new ConcurrentSkipListMap<>();
+    private final Map<ByteString, Instant> nextEviction = BoundedMap.ofLastUsed(1024);
+    private int upcomingCount;
+
+    private record Upcoming(ByteString transaction, ByteString hash) {}
+
+    /** @param height number of blocks that are here, also where the state is behind */
+    PrivateIntake(PrivateTables tables, Supplier<CurrentState> state, LongSupplier height, MissingScan scan) {
+        this.tables = tables;
+        this.state = state;
+        this.height = height;
+        this.scan = scan;
+    }
+
+    /** @param endorsed whether this peer has made the set itself */
+    Verdict<ChannelPrivateData.Kept> push(PushedSet set, boolean endorsed) {
+        CurrentState now = state.get();
+        if (now.obstacle() != null) {
+            return Verdict.rejected("no-state", "private data is not kept where transactions are not validated");
+        }
+        if (PrivateSet.read(set.set()).isEmpty()) {
+            return Verdict.rejected("malformed-private-data", "not a KVRWSet");
+        }
+        Optional<Definition.Collection> collection = now.definition(set.collection());
+        boolean isBehind = Long.compareUnsigned(now.height(), set.height()) < 0;
+        if (!endorsed
+                && !isBehind
+                && collection.filter(defined -> !tables.keeps(defined)).isPresent()) {
+            return Verdict.rejected(
+                    "not-a-member", tables.settings.organisation() + " is not in collection " + set.collection());
+        }
+        // Stored first and looked up afterwards: either the commit finds the push, or the push finds the commit.
+        Verdict<Boolean> fresh = store(now, set);
+        Optional<TransactionPosition> committed = now.store()
+                .betweenCommits(() ->
+                        tables.chain.positionOf(set.transaction()).filter(place -> now.isCommitted(place.block())));
+        if (committed.isEmpty()) {
+            return fresh.map(isFresh -> new ChannelPrivateData.Kept(isFresh, collection));
+        }
+        removePushes(now, set.transaction());
+        SetId id = new SetId(new Height(committed.get().block(), committed.get().index()), set.collection());
+        return applyLate(now, id, List.of(set.set())) == Receipt.MISMATCH
+                ? Verdict.rejected("mismatch", "the committed transaction has other private data")
+                : Verdict.accepted(new ChannelPrivateData.Kept(false, collection));
+    }
+
+    /** Sets of transactions that were never submitted must not keep a sender out for days, so at its limit its stale sets make room. */
+    private Verdict<Boolean> store(CurrentState now, PushedSet set) {
+        Verdict<Boolean> fresh = tables.pushed.add(set, height.getAsLong());
+        if (fresh.isAccepted()
+                || nextEviction.getOrDefault(set.sender(), Instant.MIN).isAfter(tables.now())) {
+            return fresh;
+        }
+        nextEviction.put(set.sender(), tables.now().plus(BETWEEN_EVICTIONS));
+        now.betweenCommits(() -> tables.pushed.removeBefore(tables.now().minus(STALE), set.sender()::equals));
+        return tables.pushed.add(set, height.getAsLong());
+    }
+
+    /**
+     * Looks at a block that has been verified.
+     *
+     * @param attached serialised gossip.PvtDataPayloads that came with the block; those that do not parse or match are ignored
+     * @return the sets of the block that are ours and not at hand, unless the block is committed by now
+     */
+    List<MissingSet> prepare(Block block, List<ByteString> attached, ByteString sender) {
+        CurrentState now = state.get();
+        long number = block.getHeader().getNumber();
+        forgetCommitted(now);
+        if (now.obstacle() != null || (attached.isEmpty() && now.isCommitted(number))) {
+            return List.of();
+        }
+        Map<SetId, ByteString> offered = TransactionSets.attached(number, attached);
+        CollectionLookup collections = new CollectionLookup(tables.chain, now);
+        List<MissingSet> wanted = new ArrayList<>();
+        for (HashedSet set : HashedSet.of(block, index -> true)) {
+            SetId id = set.in(number);
+            Optional<Definition.Collection> collection = collections.today(id.collection());
+            // While this peer catches up, the block that defines the collection may not be committed yet.
+            boolean mayBeOurs = collection.map(tables::keeps).orElse(offered.containsKey(id));
+            if (mayBeOurs && !isAtHand(now, id, set, offered.get(id), sender)) {
+                collection
+                        .filter(defined -> upcoming.containsKey(id))
+                        .ifPresent(defined -> wanted.add(set.missingIn(number, defined, tables.now())));
+            }
+        }
+        return now.isCommitted(number) ? List.of() : wanted;
+    }
+
+    private void forgetCommitted(CurrentState now) {
+        while (!upcoming.isEmpty()
+                && now.isCommitted(upcoming.firstKey().place().block())) {
+            upcoming.pollFirstEntry();
+            upcomingCount--;
+        }
+    }
+
+    private boolean isAtHand(
+            CurrentState now, SetId id, HashedSet set, @Nullable ByteString offered, ByteString sender) {
+        Upcoming expected = new Upcoming(
+                HashedSet.copy(set.id()), HashedSet.copy(set.hashes().privateHash()));
+        // A repeated transaction has no sets of its own.
+        if (tables.chain
+                .positionOf(set.id())
+                .filter(first -> first.block() < id.place().block())
+                .isPresent()) {
+            return true;
+        }
+        if (upcomingCount < MAX_UPCOMING && upcoming.put(id, expected) == null) {
+            upcomingCount++;
+        }
+        return offered == null
+                ? tables.pushed.has(expected.transaction(), id.collection(), expected.hash())
+                : offer(now, id, expected, List.of(offered), sender) == Receipt.TAKEN;
+    }
+
+    /** The hash of a set whose block is verified and not committed. From any thread. */
+    Optional<ByteString> expectedHash(SetId set) {
+        return Optional.ofNullable(upcoming.get(set)).map(Upcoming::hash);
+    }
+
+    /** Takes the first of some payloads that matches a set. */
+    Receipt offer(SetId id, List<ByteString> payloads, ByteString sender) {
+        return offer(state.get(), id, upcoming.get(id), payloads, sender);
+    }
+
+    private Receipt offer(
+            CurrentState now, SetId id, @Nullable Upcoming expected, List<ByteString> payloads, ByteString sender) {
+        long block = id.place().block();
+        if (expected == null || now.isCommitted(block)) {
+            return now.isCommitted(block) ? applyLate(now, id, payloads) : Receipt.TOO_EARLY;
+        }
+        Optional<ByteString> set = payloads.stream()
+                .filter(payload -> Sha256.of(payload).equals(expected.hash()))
+                .findFirst();
+        boolean stored = set.isPresent()
+                && tables.pushed
+                        .add(
+                                new PushedSet(
+                                        expected.transaction(),
+                                        id.collection(),
+                                        set.get(),
+                                        block,
+                                        sender,
+                                        tables.now()),
+                                height.getAsLong())
+                        .isAccepted();
+        if (now.store().betweenCommits(() -> now.isCommitted(block))) {
+            removePushes(now, expected.transaction());
+            return applyLate(now, id, payloads);
+        }
+        if (set.isEmpty()) {
+            return Receipt.MISMATCH;
+        }
+        return stored ? Receipt.TAKEN : Receipt.TOO_EARLY;
+    }
+
+    private void removePushes(CurrentState now, ByteString transaction) {
+        now.betweenCommits(
+                () -> tables.write(changes -> tables.pushed.remove(changes.open, changes.batch, transaction)));
+    }
+
+    /** Hashes and parses outside the lock, so that no commit waits for a large set; only a purge in between makes that count for nothing. */
+    private Receipt applyLate(CurrentState now, SetId id, List<ByteString> payloads) {
+        while (true) {
+            Optional<MissingNote> note = tables.note(id);
+            if (note.isEmpty()) {
+                return Receipt.TAKEN;
+            }
+            if (!scan.complete().test(id)) {
+                return Receipt.TOO_EARLY;
+            }
+            Optional<PrivateSet> set = payloads.stream()
+                    .flatMap(payload -> note.get().expected().match(payload).stream())
+                    .findFirst();
+            if (set.isEmpty()) {
+                return Receipt.MISMATCH;
+            }
+            if (now.store()
+                    .betweenCommits(() -> note.equals(tables.note(id))
+                            && apply(now, id, set.get(), note.get().expiry()))) {
+                return Receipt.TAKEN;
+            }
+        }
+    }
+
+    private boolean apply(CurrentState now, SetId id, PrivateSet set, long expiry) {
+        List<ByteString> keys = new ArrayList<>();
+        tables.write(changes -> {
+            changes.store(id, set, expiry);
+            keys.addAll(
+                    changes.putValues(id.collection(), set, key -> now.store().get(id.collection(), key)));
+        });
+        tables.late.increment();
+        tables.tell(listener -> listener.arrived(id, keys));
+        return true;
+    }
+}

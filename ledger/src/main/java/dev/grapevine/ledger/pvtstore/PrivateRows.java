@@ -1,0 +1,126 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.StateKeys;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.proto.Sha256;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** The keys and values of the tables of private data. */
+final class PrivateRows {
+    /** The value of a mention where a key was purged: no earlier set may bring the key back. */
+    static final byte[] PURGED = {1};
+
+    /** The notes of pushed sets come before all sets, so that they can be read without the sets. */
+    private static final byte NOTE = 0;
+
+    private static final byte SET = 1;
+    private static final byte EMBARGO = 2;
+    /** Length of a place in a row. */
+    static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
+
+    private PrivateRows() {}
+
+    /** The beginning of the notes of all pushed sets. */
+    static byte[] notes() {
+        return new byte[] {NOTE};
+    }
+
+    /** The beginning of the notes of the sets that were pushed for a transaction. */
+    static byte[] notes(ByteString transaction) {
+        return join(notes(), Keys.transaction(transaction));
+    }
+
+    /** The key of the note of a set with this hash; with an empty hash, the beginning of all notes for the collection. */
+    static byte[] note(ByteString transaction, Space collection, ByteString hash) {
+        return join(notes(transaction), StateKeys.entry(collection, hash));
+    }
+
+    /** The collection in the key of a note. */
+    static Space collectionOfNote(byte[] note) {
+        int start = 1 + Integer.BYTES + ByteBuffer.wrap(note).getInt(1);
+        return Space.ofQualifiedName(ByteString.copyFrom(note, start, note.length - start - 1 - Sha256.LENGTH));
+    }
+
+    /** The key of a pushed set's bytes, by the key of its note. */
+    static byte[] pushed(byte[] note) {
+        byte[] set = note.clone();
+        set[0] = SET;
+        return set;
+    }
+
+    /** The key of the height below which a pushed set is given to nobody, by the key of its note or its bytes. */
+    static byte[] embargo(byte[] note) {
+        byte[] row = note.clone();
+        row[0] = EMBARGO;
+        return row;
+    }
+
+    static byte[] join(byte[] start, byte[] end) {
+        return ByteBuffer.allocate(start.length + end.length)
+                .put(start)
+                .put(end)
+                .array();
+    }
+
+    /** The key of the set that a committed transaction wrote to a collection. */
+    static byte[] set(SetId set) {
+        return join(place(set.place()), set.collection().qualifiedName().toByteArray());
+    }
+
+    /** The set that such a key names. */
+    static SetId set(byte[] key) {
+        ByteBuffer row = ByteBuffer.wrap(key);
+        return new SetId(new Height(row.getLong(), row.getInt()), Space.ofQualifiedName(ByteString.copyFrom(row)));
+    }
+
+    private static byte[] place(Height place) {
+        return ByteBuffer.allocate(PLACE_BYTES)
+                .putLong(place.block())
+                .putInt((int) place.transaction())
+                .array();
+    }
+
+    /** The row that removes a set with a block. */
+    static byte[] expiry(long due, SetId set) {
+        return join(Keys.number(due), set(set));
+    }
+
+    /** The set that such a row removes. */
+    static SetId expiring(byte[] expiry) {
+        return set(Arrays.copyOfRange(expiry, Long.BYTES, expiry.length));
+    }
+
+    /** The row that says that a set, stored or missing, names a key, or that a transaction purges the key. Such rows follow the key's value. */
+    static byte[] mention(Space collection, ByteString keyHash, Height place) {
+        return join(StateKeys.entry(collection, keyHash), place(place));
+    }
+
+    /** The place in such a row. */
+    static Height placeOfMention(byte[] row) {
+        return StateKeys.place(row);
+    }
+
+    /** A plain key and its value. */
+    static byte[] value(ByteString key, ByteString value) {
+        return ByteBuffer.allocate(Integer.BYTES + key.size() + value.size())
+                .putInt(key.size())
+                .put(key.asReadOnlyByteBuffer())
+                .put(value.asReadOnlyByteBuffer())
+                .array();
+    }
+
+    /** The plain key of such a row. */
+    static ByteString keyOf(byte[] row) {
+        return ByteString.copyFrom(row, Integer.BYTES, ByteBuffer.wrap(row).getInt());
+    }
+
+    /** The value of such a row. */
+    static ByteString valueOf(byte[] row) {
+        return StateKeys.privateValue(row);
+    }
+}

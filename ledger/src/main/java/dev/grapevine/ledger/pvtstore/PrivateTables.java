@@ -1,0 +1,127 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.definition.Definition;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The tables of one channel's private data, with what all their writers share. Writers hold the state's lock of commits. */
+public final class PrivateTables {
+    private static final Logger LOG = LoggerFactory.getLogger(PrivateTables.class);
+
+    final ChannelId channel;
+    final BlockStore chain;
+    final PrivateDataSettings settings;
+    final TransientStore pushed;
+    final MissingCounts counts = new MissingCounts();
+    private final List<PrivateDataListener> listeners = new CopyOnWriteArrayList<>();
+    final Meters.Counter late;
+    private final Predicate<Definition.Collection> kept;
+    private final Supplier<Instant> clock;
+
+    /** The tables of a peer, which keeps the collections that name its organisation. */
+    public PrivateTables(
+            ChannelId channel, BlockStore chain, PrivateDataSettings settings, Meters meters, Supplier<Instant> clock) {
+        this(channel, chain, settings, meters, clock, collection -> collection.names(settings.organisation()));
+    }
+
+    PrivateTables(
+            ChannelId channel,
+            BlockStore chain,
+            PrivateDataSettings settings,
+            Meters meters,
+            Supplier<Instant> clock,
+            Predicate<Definition.Collection> kept) {
+        this.channel = channel;
+        this.chain = chain;
+        this.settings = settings;
+        this.kept = kept;
+        this.clock = clock;
+        this.pushed = new TransientStore(channel, chain, meters);
+        this.late = meters.counter("privdata_late", "channel", channel.name());
+        count();
+    }
+
+    /** Counts the rows, after the chain's store was opened. */
+    public void count() {
+        pushed.count();
+        counts.clear();
+        chain.run(open -> {
+            TableRows.each(
+                    open,
+                    Table.PRIVATE_MISSING,
+                    new byte[0],
+                    (key, note) -> counts.add(PrivateRows.set(key).collection(), MissingNote.since(note), 1));
+        });
+    }
+
+    /** Adds a listener; the result removes it. */
+    Runnable listen(PrivateDataListener listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    /** Tells all listeners; one that throws, or whose executor has ended, stops neither the others nor a commit. */
+    void tell(Consumer<PrivateDataListener> event) {
+        for (PrivateDataListener listener : listeners) {
+            try {
+                event.accept(listener);
+            } catch (RuntimeException e) {
+                LOG.debug("channel {}: a listener to private data has failed", channel, e);
+            }
+        }
+    }
+
+    /** Whether this peer keeps the sets of a collection so defined. */
+    boolean keeps(Definition.Collection collection) {
+        return kept.test(collection);
+    }
+
+    Instant now() {
+        return clock.get();
+    }
+
+    /** Adds to a block's batch what becomes of private data with the block. */
+    public void commit(RocksTables open, WriteBatch batch, ValidatedBlock block) throws RocksDBException {
+        new PrivateCommit(this, new PrivateBatch(open, batch, counts), block).add();
+    }
+
+    /** A change of private data apart from a block. */
+    interface Change {
+        void add(PrivateBatch batch) throws RocksDBException;
+    }
+
+    void write(Change change) {
+        chain.write((open, batch) -> change.add(new PrivateBatch(open, batch, counts)));
+    }
+
+    Optional<MissingNote> note(SetId set) {
+        return chain.use(open -> Optional.ofNullable(TableRows.get(open, Table.PRIVATE_MISSING, PrivateRows.set(set))))
+                .map(MissingNote::parse);
+    }
+
+    /** A stored set, without purged keys; empty if the set is not here or has expired. */
+    Optional<ByteString> set(SetId set) {
+        return chain.use(open -> Optional.ofNullable(TableRows.get(open, Table.PRIVATE_SETS, PrivateRows.set(set))))
+                .map(UnsafeByteOperations::unsafeWrap);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.grapevine.ledger.pvtstore;
+
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.proto.time.Scheduler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The slow work on a channel's private data, on a thread of its own: scans for missing sets, erasures, and the removal of old pushes. */
+final class PrivateUpkeep implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PrivateUpkeep.class);
+    private static final Duration PERIOD = Duration.ofHours(1);
+    /** How long a pushed set waits for its transaction, however few blocks there are meanwhile. */
+    private static final Duration MAX_AGE = Duration.ofDays(7);
+    /** Steps of a scan after which the listeners hear of its findings. */
+    private static final int STEPS = 1000;
+
+    private final PrivateTables tables;
+    private final Supplier<CurrentState> state;
+    private final MissingScan scan;
+    private final Erasure erasure;
+    private final ThreadPoolExecutor thread;
+    private final Scheduler.Timer timer;
+    private final AtomicBoolean scanQueued = new AtomicBoolean();
+    private volatile boolean closed;
+
+    PrivateUpkeep(PrivateTables tables, Supplier<CurrentState> state, MissingScan scan, Scheduler clock) {
+        this.tables = tables;
+        this.state = state;
+        this.scan = scan;
+        this.erasure = new Erasure(tables, state);
+        this.thread = PushWriter.threadOnDemand("ledger-upkeep-" + tables.channel);
+        Runnable unused = tables.listen(new PrivateDataListener() {
+            @Override
+            public void listChanged() {
+                scanSoon();
+            }
+        });
+        this.timer = clock.every(PERIOD, this::round);
+        round();
+    }
+
+    private void round() {
+        execute(() -> state.get()
+                .betweenCommits(() -> tables.pushed.removeBefore(tables.now().minus(MAX_AGE), sender -> true)));
+        execute(erasure::look);
+        scanSoon();
+    }
+
+    private void scanSoon() {
+        if (!scanQueued.getAndSet(true)) {
+            execute(this::scan);
+        }
+    }
+
+    /** The listeners include this class, so a scan that has done anything queues its own continuation. */
+    private void scan() {
+        scanQueued.set(false);
+        int steps = 0;
+        while (steps < STEPS && !closed && scan.step()) {
+            steps++;
+        }
+        if (steps > 0) {
+            tables.tell(PrivateDataListener::listChanged);
+        }
+    }
+
+    private void execute(Runnable task) {
+        try {
+            thread.execute(() -> attempt(task));
+        } catch (RejectedExecutionException stopping) {
+            LOG.debug("the upkeep of {} goes on at the next start", tables.channel);
+        }
+    }
+
+    private void attempt(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            if (!closed) {
+                LOG.warn(
+                        "channel {}: the upkeep of private data has failed, and is tried again in an hour",
+                        tables.channel,
+                        e);
+            }
+        }
+    }
+
+    /** Waits until nothing is left to do. */
+    void await() {
+        do {
+            CompletableFuture.runAsync(() -> {}, thread).join();
+        } while (!thread.getQueue().isEmpty() || scanQueued.get());
+    }
+
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            timer.cancel();
+            erasure.cancel();
+            thread.getQueue().clear();
+            thread.execute(erasure::close);
+            thread.shutdown();
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
+import dev.grapevine.ledger.form.KeyAccess;
+import dev.grapevine.ledger.privatedata.ExpectedSet;
+import dev.grapevine.ledger.privatedata.HashedSet;
+import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.StateKeys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.proto.Hex;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The private keys that the valid transactions of a block purge: no set up to there names them any more. */
+final class Purges {
+    private static final Logger LOG = LoggerFactory.getLogger(Purges.class);
+
+    private final PrivateTables tables;
+    private final PrivateBatch changes;
+    /** Each key with the place of the last transaction that purges it. */
+    private final Map<Purged, Height> keys = new HashMap<>();
+    /** The plain keys, as far as this peer had them. */
+    private final Map<Purged, ByteString> known = new HashMap<>();
+
+    private record Purged(Space collection, ByteString hash) {}
+
+    Purges(PrivateTables tables, PrivateBatch changes, long block, List<HashedSet> sets) {
+        this.tables = tables;
+        this.changes = changes;
+        for (HashedSet set : sets) {
+            for (KeyAccess.Write write : set.hashes().writes()) {
+                if (set.valid() && write.isPurge()) {
+                    keys.put(new Purged(set.hashes().space(), write.key()), new Height(block, set.transaction()));
+                }
+            }
+        }
+    }
+
+    /** Whether a set of this block must not name a key. */
+    boolean isPurged(SetId set, ByteString keyHash) {
+        Height place = keys.get(new Purged(set.collection(), keyHash));
+        return place != null && place.compareTo(set.place()) >= 0;
+    }
+
+    /** Marks the keys of an old block as purged, where no mark says so yet: versions that kept no private data made none. */
+    void mark() throws RocksDBException {
+        for (var purge : keys.entrySet()) {
+            Purged key = purge.getKey();
+            if (changes.purgedSince(key.collection(), Set.of(key.hash()), purge.getValue())
+                    .isEmpty()) {
+                changes.markPurged(key.collection(), key.hash(), purge.getValue());
+            }
+        }
+    }
+
+    /** Takes the keys out of the state and the sets of earlier blocks, and marks them as purged. */
+    void add() throws RocksDBException {
+        if (keys.isEmpty()) {
+            return;
+        }
+        Set<SetId> sets = new HashSet<>();
+        for (var purge : keys.entrySet()) {
+            Purged key = purge.getKey();
+            changes.removeValue(key.collection(), key.hash()).ifPresent(plain -> known.put(key, plain));
+            byte[] row = StateKeys.entry(key.collection(), key.hash());
+            TableRows.each(changes.open, Table.PRIVATE_KEYS, row, (mention, mark) -> {
+                boolean isOfKey = mention.length == row.length + PrivateRows.PLACE_BYTES;
+                if (isOfKey && PrivateRows.placeOfMention(mention).compareTo(purge.getValue()) <= 0) {
+                    changes.batch.delete(changes.open.of(Table.PRIVATE_KEYS), mention);
+                    sets.add(new SetId(PrivateRows.placeOfMention(mention), key.collection()));
+                }
+            });
+            changes.markPurged(key.collection(), key.hash(), purge.getValue());
+        }
+        for (SetId set : sets) {
+            trim(set);
+        }
+        Erasure.order(changes, tables.now());
+        known.forEach(this::log);
+    }
+
+    private void trim(SetId id) throws RocksDBException {
+        Optional<PrivateSet> set = changes.stored(id);
+        Optional<MissingNote> note = changes.note(id);
+        if (set.isPresent()) {
+            set.get().writes().stream()
+                    .filter(write -> isPurged(id, write.keyHash()))
+                    .forEach(write -> known.put(new Purged(id.collection(), write.keyHash()), write.key()));
+            // The set's expiry is noted already.
+            changes.store(id, set.get().only(key -> !isPurged(id, key)), 0);
+        } else if (note.isPresent()) {
+            ExpectedSet rest = note.get().expected().without(key -> isPurged(id, key));
+            changes.noteMissing(id, note.get().expecting(rest));
+            if (rest.keys().isEmpty()) {
+                tables.tell(listener -> listener.arrived(id, List.of()));
+            }
+        }
+    }
+
+    private void log(Purged key, ByteString plain) {
+        LOG.info(
+                "channel {}: transaction {} has purged {} from collection {} of {}",
+                tables.channel,
+                keys.get(key),
+                tables.settings.logsPurgedKeys()
+                        ? "the key \"" + TextFormat.escapeBytes(plain) + "\""
+                        : "the key with the hash " + Hex.of(key.hash()),
+                key.collection().collection().toStringUtf8(),
+                key.collection().namespace().toStringUtf8());
+    }
+}

@@ -1,0 +1,101 @@
+package dev.grapevine.ledger.pvtstore;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the private data that other peers send. Endorsers wait for their pushes, so these do not stand behind blocks: a thread of its own
+ * does all writes that are queued and syncs the log once.
+ */
+final class PushWriter implements AutoCloseable {
+    private static final int IDLE_SECONDS = 10;
+
+    private final Runnable sync;
+    private final Queue<Write<?>> waiting = new ConcurrentLinkedQueue<>();
+    private final ThreadPoolExecutor thread;
+
+    private record Write<T>(Supplier<T> action, boolean durable, BiConsumer<@Nullable T, @Nullable Throwable> done) {
+
+        /** Writes, and returns what reports the result once the sync has succeeded (null) or failed. */
+        Consumer<@Nullable Throwable> run() {
+            try {
+                T result = action.get();
+                return failure -> done.accept(failure == null ? result : null, failure);
+            } catch (RuntimeException e) {
+                return failure -> done.accept(null, e);
+            }
+        }
+    }
+
+    /** @param sync makes written data durable */
+    PushWriter(String channel, Runnable sync) {
+        this.sync = sync;
+        this.thread = threadOnDemand("ledger-pushes-" + channel);
+    }
+
+    /** One thread that exists only while it has work. */
+    static ThreadPoolExecutor threadOnDemand(String name) {
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+                    Thread thread = new Thread(task, name);
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    /**
+     * Queues a write.
+     *
+     * @param durable whether {@code done} has to wait for a sync
+     * @param done told once, on the thread, with the result or the failure
+     */
+    <T> void add(Supplier<T> action, boolean durable, BiConsumer<@Nullable T, @Nullable Throwable> done) {
+        Write<T> write = new Write<>(action, durable, done);
+        waiting.add(write);
+        try {
+            thread.execute(this::writeWaiting);
+        } catch (RejectedExecutionException closed) {
+            if (waiting.remove(write)) {
+                done.accept(null, closed);
+            }
+        }
+    }
+
+    private void writeWaiting() {
+        List<Write<?>> group = new ArrayList<>();
+        for (Write<?> next = waiting.poll(); next != null; next = waiting.poll()) {
+            group.add(next);
+        }
+        List<Consumer<@Nullable Throwable>> reports =
+                group.stream().map(Write::run).toList();
+        Throwable failure = group.stream().anyMatch(Write::durable) ? sync() : null;
+        reports.forEach(report -> report.accept(failure));
+    }
+
+    private @Nullable Throwable sync() {
+        try {
+            sync.run();
+            return null;
+        } catch (RuntimeException e) {
+            return e;
+        }
+    }
+
+    /** Does the writes that are queued, then ends. */
+    @Override
+    public void close() {
+        thread.shutdown();
+    }
+}

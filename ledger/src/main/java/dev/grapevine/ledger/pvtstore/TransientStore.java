@@ -1,0 +1,211 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.Verdict;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/**
+ * The private data that endorsers have pushed and that no committed transaction has claimed (Fabric's transient store). One collection of a transaction can
+ * have several sets, since each endorser sends its own; the block tells which is right.
+ *
+ * <p>One thread adds, another removes, any may read.
+ */
+final class TransientStore {
+    private static final long MAX_BYTES = 512L << 20;
+    private static final long MAX_BYTES_OF_SENDER = 64L << 20;
+    /** The least that a set is charged, since each takes room in indexes too. */
+    private static final int MIN_CHARGE = 1024;
+
+    private final BlockStore chain;
+    private final Meters.Gauge bytes;
+    private final Map<ByteString, Long> bySender = new ConcurrentHashMap<>();
+    private final AtomicLong all = new AtomicLong();
+
+    /**
+     * The note beside a pushed set.
+     *
+     * @param height of the chain when the set arrived
+     */
+    private record Note(long height, long second, int charge, ByteString sender) {
+        byte[] toBytes() {
+            return ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + sender.size())
+                    .putLong(height)
+                    .putLong(second)
+                    .putInt(charge)
+                    .put(sender.asReadOnlyByteBuffer())
+                    .array();
+        }
+
+        static Note parse(byte[] bytes) {
+            ByteBuffer buffer = ByteBuffer.wrap(bytes);
+            return new Note(buffer.getLong(), buffer.getLong(), buffer.getInt(), ByteString.copyFrom(buffer));
+        }
+    }
+
+    TransientStore(ChannelId channel, BlockStore chain, Meters meters) {
+        this.chain = chain;
+        this.bytes = meters.gauge("privdata_transient_bytes", "channel", channel.name());
+    }
+
+    /** Counts the stored bytes, after the chain's store was opened. */
+    void count() {
+        bySender.clear();
+        all.set(0);
+        chain.run(open ->
+                TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(), (key, note) -> charge(Note.parse(note), 1)));
+    }
+
+    private void charge(Note note, int sign) {
+        long change = (long) sign * note.charge();
+        bySender.merge(note.sender(), change, (old, more) -> old + more == 0 ? null : old + more);
+        bytes.set((double) all.addAndGet(change));
+    }
+
+    /**
+     * Adds a set, if it is not there already. Not durable before the log is synced.
+     *
+     * @param height of our own chain: the height that the sender claims must not make a set immortal
+     * @return whether the set is new; refused if there is no room for it
+     */
+    Verdict<Boolean> add(PushedSet pushed, long height) {
+        byte[] key = PrivateRows.note(pushed.transaction(), pushed.collection(), Sha256.of(pushed.set()));
+        Note note = new Note(
+                height, pushed.arrival().getEpochSecond(), Math.max(pushed.set().size(), MIN_CHARGE), pushed.sender());
+        if (chain.use(open -> open.db().get(open.of(Table.TRANSIENT), key)) != null) {
+            return Verdict.accepted(false);
+        }
+        if (all.get() + note.charge() > MAX_BYTES
+                || bySender.getOrDefault(pushed.sender(), 0L) + note.charge() > MAX_BYTES_OF_SENDER) {
+            return Verdict.rejected(
+                    "transient-store-full",
+                    "too much private data waits for its transactions here, or too much of this sender's");
+        }
+        chain.write((open, batch) -> {
+            batch.put(open.of(Table.TRANSIENT), key, note.toBytes());
+            long embargo = Long.compareUnsigned(pushed.height(), height) > 0 ? pushed.height() : height;
+            batch.put(open.of(Table.TRANSIENT), PrivateRows.embargo(key), Keys.number(embargo));
+            batch.put(
+                    open.of(Table.TRANSIENT),
+                    PrivateRows.pushed(key),
+                    pushed.set().toByteArray());
+        });
+        charge(note, 1);
+        return Verdict.accepted(true);
+    }
+
+    /**
+     * The sets that were pushed for a collection of a transaction and may be given away. A set that was endorsed on a later state than ours may
+     * not: a definition that we have yet to commit may have removed a member.
+     *
+     * @param hash of the one set that is wanted; empty for all
+     * @param height of our state
+     */
+    List<ByteString> findToGive(ByteString transaction, Space collection, ByteString hash, long height) {
+        return chain.use(open -> {
+            List<ByteString> found = new ArrayList<>();
+            TableRows.each(
+                    open,
+                    Table.TRANSIENT,
+                    PrivateRows.pushed(PrivateRows.note(transaction, collection, hash)),
+                    (key, set) -> {
+                        byte[] embargo = TableRows.get(open, Table.TRANSIENT, PrivateRows.embargo(key));
+                        if (embargo == null || Long.compareUnsigned(height, Keys.number(embargo)) >= 0) {
+                            found.add(ByteString.copyFrom(set));
+                        }
+                    });
+            return found;
+        });
+    }
+
+    boolean has(ByteString transaction, Space collection, ByteString hash) {
+        return chain.use(
+                open -> TableRows.get(open, Table.TRANSIENT, PrivateRows.note(transaction, collection, hash)) != null);
+    }
+
+    /** The set with this hash. */
+    Optional<ByteString> find(RocksTables open, ByteString transaction, Space collection, ByteString hash)
+            throws RocksDBException {
+        byte[] key = PrivateRows.pushed(PrivateRows.note(transaction, collection, hash));
+        return Optional.ofNullable(open.db().get(open.of(Table.TRANSIENT), key)).map(ByteString::copyFrom);
+    }
+
+    /** Removes the sets that were pushed for a transaction. */
+    void remove(RocksTables open, WriteBatch batch, ByteString transaction) throws RocksDBException {
+        remove(open, batch, PrivateRows.notes(transaction), note -> true);
+    }
+
+    /** Removes the sets that arrived below a height of the chain. */
+    void removeBelow(RocksTables open, WriteBatch batch, long height) throws RocksDBException {
+        remove(open, batch, PrivateRows.notes(), note -> Long.compareUnsigned(note.height(), height) < 0);
+    }
+
+    /** Removes the sets of some senders that arrived before a moment. Call this between two commits. */
+    void removeBefore(Instant moment, Predicate<ByteString> senders) {
+        chain.write((open, batch) -> remove(
+                open,
+                batch,
+                PrivateRows.notes(),
+                note -> note.second() < moment.getEpochSecond() && senders.test(note.sender())));
+    }
+
+    /** A pushed set, without its bytes. */
+    record Entry(ByteString row, Space collection, long height, Instant arrival) {}
+
+    List<Entry> entries() {
+        List<Entry> entries = new ArrayList<>();
+        return chain.use(open -> {
+            TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(), (key, value) -> {
+                Note note = Note.parse(value);
+                entries.add(new Entry(
+                        ByteString.copyFrom(key),
+                        PrivateRows.collectionOfNote(key),
+                        note.height(),
+                        Instant.ofEpochSecond(note.second())));
+            });
+            return entries;
+        });
+    }
+
+    Optional<ByteString> set(Entry entry) {
+        return chain.use(open -> Optional.ofNullable(TableRows.get(
+                        open, Table.TRANSIENT, PrivateRows.pushed(entry.row().toByteArray()))))
+                .map(UnsafeByteOperations::unsafeWrap);
+    }
+
+    void remove(RocksTables open, WriteBatch batch, Entry entry) throws RocksDBException {
+        remove(open, batch, entry.row().toByteArray(), note -> true);
+    }
+
+    private void remove(RocksTables open, WriteBatch batch, byte[] start, Predicate<Note> which)
+            throws RocksDBException {
+        TableRows.each(open, Table.TRANSIENT, start, (key, value) -> {
+            Note note = Note.parse(value);
+            if (which.test(note)) {
+                batch.delete(open.of(Table.TRANSIENT), key);
+                batch.delete(open.of(Table.TRANSIENT), PrivateRows.pushed(key));
+                batch.delete(open.of(Table.TRANSIENT), PrivateRows.embargo(key));
+                charge(note, -1);
+            }
+        });
+    }
+}

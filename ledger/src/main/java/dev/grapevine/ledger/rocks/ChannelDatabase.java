@@ -1,0 +1,283 @@
+package dev.grapevine.ledger.rocks;
+
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * The open database of one chain. Any thread may read; one thread writes. Closing waits for readers, because reading a closed RocksDB
+ * takes the whole process down.
+ */
+public abstract class ChannelDatabase implements AutoCloseable {
+    /** So much must fit the disk before the database is opened anew, besides what is in its logs. */
+    private static final int MARGIN = 16 << 20;
+
+    private static final int TRIAL_BYTES = 1 << 20;
+    /** Such a batch goes into tables before its writer gives up its permit: many channels could write faster than the background threads. */
+    private static final int LARGE_BATCH_BYTES = 16 << 20;
+
+    private final ChannelId channel;
+    private final Path folder;
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    /** Null while there is no open database: after {@link #close}, and while the disk fails. */
+    private @Nullable RocksTables tables;
+
+    private final HeightMark mark;
+    private boolean closed;
+
+    protected ChannelDatabase(ChannelId channel, Path folder) {
+        this.channel = channel;
+        this.folder = folder;
+        this.mark = new HeightMark(ChannelFolders.heightMark(folder));
+    }
+
+    /**
+     * Looks at the chain in a database that was just opened.
+     *
+     * @param upgraded whether an earlier version wrote the database
+     * @param noted how many blocks were durable when it was last synced
+     * @throws LedgerException if the chain has lost some of them
+     */
+    protected abstract void opened(boolean upgraded, long noted);
+
+    protected final void openTables() throws IOException {
+        try {
+            UnsyncedLogs.cut(folder);
+            tables = RocksTables.open(folder);
+        } catch (RocksDBException e) {
+            throw LedgerFaults.notOpened(channel, folder, e);
+        }
+        try {
+            opened(tables.isUpgraded(), mark.read());
+            run(RocksTables::dropObsolete);
+        } catch (IOException | LedgerException e) {
+            closeFiles();
+            throw e;
+        }
+    }
+
+    /**
+     * Opens the database anew: after an error of the disk it takes nothing more. Readers keep the old database until the disk takes files again.
+     *
+     * @throws LedgerException if the disk still fails
+     */
+    public final void reopen() {
+        Lock exclusive = lock.writeLock();
+        try {
+            demandWorkingDisk();
+            exclusive.lock();
+            try {
+                if (closed) {
+                    throw closedFault();
+                }
+                closeFiles();
+                openTables();
+            } finally {
+                exclusive.unlock();
+            }
+            sync();
+        } catch (IOException e) {
+            throw LedgerFaults.of(channel, folder, new RocksDBException(e.toString()));
+        }
+    }
+
+    /** What is in the logs is written into tables when the database is opened; once it is closed for that, nobody can read. */
+    private void demandWorkingDisk() throws IOException {
+        long needed = MARGIN;
+        for (Path log : UnsyncedLogs.in(folder)) {
+            needed += Files.size(log);
+        }
+        long free = Files.getFileStore(folder).getUsableSpace();
+        if (free < needed) {
+            throw new IOException(
+                    "No space left on device: to go on takes " + needed + " bytes, and " + free + " are free");
+        }
+        Path trial = folder.resolveSibling("trial");
+        try {
+            Files.write(trial, new byte[TRIAL_BYTES]);
+        } finally {
+            Files.deleteIfExists(trial);
+        }
+    }
+
+    /** An action on the open database. */
+    public interface Use<T> {
+        T with(RocksTables open) throws RocksDBException;
+    }
+
+    /** An action without a result. */
+    public interface Action {
+        void on(RocksTables open) throws RocksDBException;
+    }
+
+    public void run(Action action) {
+        try (Hold hold = hold()) {
+            hold.run(action);
+        }
+    }
+
+    public <T> T use(Use<T> action) {
+        try (Hold hold = hold()) {
+            return hold.use(action);
+        }
+    }
+
+    /** Does something if the database is open; what is closed needs no tidying up. */
+    public void ifOpen(Consumer<RocksTables> action) {
+        Lock shared = lock.readLock();
+        shared.lock();
+        try {
+            RocksTables open = tables;
+            if (open != null) {
+                action.accept(open);
+            }
+        } finally {
+            shared.unlock();
+        }
+    }
+
+    /** Keeps the database open until this is released, by the thread that has taken it. */
+    public Hold hold() {
+        Lock shared = lock.readLock();
+        shared.lock();
+        RocksTables open = tables;
+        if (open == null) {
+            shared.unlock();
+            throw closedFault();
+        }
+        return new Hold(open);
+    }
+
+    private IllegalStateException closedFault() {
+        return new IllegalStateException("the ledger of channel " + channel + " is closed");
+    }
+
+    /** A claim to the open database. */
+    public final class Hold implements AutoCloseable {
+        private final RocksTables tables;
+
+        private Hold(RocksTables tables) {
+            this.tables = tables;
+        }
+
+        public RocksTables tables() {
+            return tables;
+        }
+
+        public void run(Action action) {
+            use(open -> {
+                action.on(open);
+                return open;
+            });
+        }
+
+        public <T> T use(Use<T> action) {
+            try {
+                return action.with(tables);
+            } catch (RocksDBException e) {
+                throw LedgerFaults.of(channel, folder, e);
+            }
+        }
+
+        @Override
+        public void close() {
+            lock.readLock().unlock();
+        }
+    }
+
+    /** A change that is written completely or not at all. */
+    public interface Change {
+        void put(RocksTables open, WriteBatch batch) throws RocksDBException;
+    }
+
+    /** Writes a change. Not durable before {@link #sync}. */
+    public void write(Change change) {
+        run(open -> {
+            Semaphore writers = DatabaseMemory.ofProcess().batches();
+            writers.acquireUninterruptibly();
+            try (WriteBatch batch = new WriteBatch();
+                    WriteOptions unsynced = new WriteOptions()) {
+                change.put(open, batch);
+                open.db().write(unsynced, batch);
+                if (batch.getDataSize() >= LARGE_BATCH_BYTES) {
+                    open.writeTables(true);
+                }
+            } finally {
+                writers.release();
+            }
+        });
+    }
+
+    /** Where it is kept which snapshots are asked for. */
+    public Path requestedSnapshots() {
+        return ChannelFolders.snapshots(folder);
+    }
+
+    /**
+     * Makes a database of its own, equal to this one as it is now, while nobody writes. The copy's files are hard links, so copying takes neither
+     * time nor space while the files stay unchanged. Call {@link DatabaseCopy#complete} before opening the copy.
+     */
+    public void copyTo(Path copy) {
+        run(open -> {
+            try {
+                DatabaseCopy.take(open.db(), copy);
+            } catch (IOException e) {
+                throw new UncheckedIOException("the ledger of channel " + channel + " cannot be copied", e);
+            }
+        });
+    }
+
+    /** Makes everything written so far survive a crash of the process and of the machine. */
+    public abstract void sync();
+
+    /** Syncs the log, and notes the height of the chain that is durable then. */
+    protected final void sync(long height) {
+        syncLog();
+        mark.write(height);
+        run(RocksTables::shareFiles);
+    }
+
+    /** As {@link #sync()}, for what is no block. From any thread. */
+    public final void syncLog() {
+        run(open -> {
+            open.db().flushWal(true);
+            open.shareMemory();
+        });
+    }
+
+    public LedgerException damaged(String what, @Nullable Throwable cause) {
+        return LedgerFaults.damaged(channel, folder, what, cause);
+    }
+
+    @Override
+    public void close() {
+        Lock exclusive = lock.writeLock();
+        exclusive.lock();
+        try {
+            closed = true;
+            closeFiles();
+        } finally {
+            exclusive.unlock();
+        }
+    }
+
+    private void closeFiles() {
+        RocksTables open = tables;
+        if (open != null) {
+            tables = null;
+            open.close();
+        }
+    }
+}

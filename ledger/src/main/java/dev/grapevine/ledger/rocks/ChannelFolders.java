@@ -1,0 +1,139 @@
+package dev.grapevine.ledger.rocks;
+
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The folders of a ledger directory: {@code CHANNEL/chain} is a database, {@code CHANNEL/height} how long it was,
+ * {@code CHANNEL/snapshots} has the requests for snapshots, {@code CHANNEL/left} says that the channel was left, and {@code _CHANNEL} (no channel is called that) is one whose creation has not finished.
+ */
+public final class ChannelFolders {
+    private static final Logger LOG = LoggerFactory.getLogger(ChannelFolders.class);
+    private static final String UNFINISHED = "_";
+
+    private final Path root;
+
+    private ChannelFolders(Path root) {
+        this.root = root;
+    }
+
+    public static ChannelFolders open(Path root) throws IOException {
+        PrivateFiles.createFolder(root);
+        try {
+            PrivateFiles.restrictFolder(root);
+        } catch (IOException e) {
+            LOG.warn("others may read the ledgers in {}, as its permissions cannot be changed: {}", root, e.toString());
+        }
+        ChannelFolders folders = new ChannelFolders(root);
+        for (Path leftover : folders.children(name -> name.startsWith(UNFINISHED))) {
+            delete(leftover);
+        }
+        return folders;
+    }
+
+    private List<Path> children(Predicate<String> which) throws IOException {
+        try (Stream<Path> all = Files.list(root)) {
+            return all.filter(Files::isDirectory)
+                    .filter(child -> which.test(child.getFileName().toString()))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    public List<ChannelId> list(boolean left) throws IOException {
+        return children(ChannelId::isLegal).stream()
+                .map(folder -> new ChannelId(folder.getFileName().toString()))
+                .filter(this::exists)
+                .filter(channel -> Files.exists(leftMark(channel)) == left)
+                .toList();
+    }
+
+    public boolean exists(ChannelId channel) {
+        return Files.isDirectory(of(channel));
+    }
+
+    public Path of(ChannelId channel) {
+        return root.resolve(channel.name()).resolve("chain");
+    }
+
+    /** Where it is kept which snapshots are asked for, for a chain in {@link #of}. */
+    static Path snapshots(Path chain) {
+        return chain.resolveSibling("snapshots");
+    }
+
+    /** Where a chain's height is noted, for a chain in {@link #of}. */
+    public static Path heightMark(Path chain) {
+        return chain.resolveSibling("height");
+    }
+
+    private Path leftMark(ChannelId channel) {
+        return root.resolve(channel.name()).resolve("left");
+    }
+
+    private Path unfinished(ChannelId channel) {
+        return root.resolve(UNFINISHED + channel.name());
+    }
+
+    /** An empty folder for the database of a channel to be. */
+    public Path begin(ChannelId channel) throws IOException {
+        delete(unfinished(channel));
+        Path chain = unfinished(channel).resolve("chain");
+        PrivateFiles.createFolder(chain);
+        return chain;
+    }
+
+    /** Throws away what was begun. */
+    public void abandon(ChannelId channel) throws IOException {
+        delete(unfinished(channel));
+    }
+
+    /** Gives it its name, durably. */
+    public void finish(ChannelId channel) throws IOException {
+        sync(unfinished(channel));
+        Files.move(unfinished(channel), root.resolve(channel.name()), StandardCopyOption.ATOMIC_MOVE);
+        sync(root);
+    }
+
+    public void markLeft(ChannelId channel) throws IOException {
+        if (exists(channel) && !Files.exists(leftMark(channel))) {
+            Files.createFile(leftMark(channel));
+            sync(root.resolve(channel.name()));
+        }
+    }
+
+    public void markJoined(ChannelId channel) throws IOException {
+        if (Files.deleteIfExists(leftMark(channel))) {
+            sync(root.resolve(channel.name()));
+        }
+    }
+
+    /** A name in a folder survives a power cut only once the folder itself is synced. */
+    public static void sync(Path folder) throws IOException {
+        try (FileChannel open = FileChannel.open(folder, StandardOpenOption.READ)) {
+            open.force(true);
+        }
+    }
+
+    public static void delete(Path folder) throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.grapevine.ledger.rocks;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import dev.grapevine.ledger.chain.LedgerException;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The files that all databases of this process may have open. Each database needs a few handles for good and more for its tables, which it
+ * opens on demand: the more databases, the fewer open tables each. Where the process has too few handles one database less is
+ * opened, before those that are at work lack any. Safe from any thread.
+ */
+final class FileDescriptors {
+    /** Log, index and their like. */
+    private static final int LASTING = 6;
+
+    private static final int FEWEST_TABLES = 6;
+    private static final int MOST_TABLES = 512;
+    /** Of all databases together, as long as that leaves each the fewest. */
+    private static final int TABLES = 768;
+
+    /** Connections and everything else have the rest of the process's handles. */
+    private static final int SHARE = 2;
+
+    private static final FileDescriptors OF_PROCESS = new FileDescriptors(limitOfProcess() / SHARE);
+
+    private final long limit;
+    private final AtomicInteger databases = new AtomicInteger();
+
+    /** @param limit for all databases together */
+    FileDescriptors(long limit) {
+        this.limit = limit;
+    }
+
+    static FileDescriptors ofProcess() {
+        return OF_PROCESS;
+    }
+
+    private static long limitOfProcess() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                ? system.getMaxFileDescriptorCount()
+                : Long.MAX_VALUE;
+    }
+
+    /**
+     * To be called before a database is opened, and followed by {@link #release}.
+     *
+     * @throws LedgerException if there are too few handles for one more
+     */
+    void claim() {
+        int open = databases.getAndUpdate(count -> isEnoughFor(count + 1) ? count + 1 : count);
+        if (!isEnoughFor(open + 1)) {
+            throw new LedgerException(
+                    "this process may not open enough files for more than " + open
+                            + " ledgers; raise its limit (ulimit -n, LimitNOFILE with systemd): it should be "
+                            + SHARE * (LASTING + FEWEST_TABLES) + " for each channel",
+                    null);
+        }
+    }
+
+    private boolean isEnoughFor(int count) {
+        return (LASTING + FEWEST_TABLES) * (long) count <= limit;
+    }
+
+    void release() {
+        databases.decrementAndGet();
+    }
+
+    /** How many tables each database may keep open now: a power of two, so that it seldom changes. */
+    int tablesOfEach() {
+        int open = Math.max(1, databases.get());
+        long tables = Math.min(TABLES, limit - (long) LASTING * open) / open;
+        return (int) Math.max(FEWEST_TABLES, Math.min(MOST_TABLES, Long.highestOneBit(tables)));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.grapevine.ledger.rocks;
+
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.proto.ChannelId;
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
+/** Error messages for the faults of a chain on disk, each with its remedy. */
+public final class LedgerFaults {
+    /** A database without its index of files is an invalid argument to RocksDB. */
+    private static final Set<Status.Code> DAMAGE = Set.of(Status.Code.Corruption, Status.Code.InvalidArgument);
+
+    private LedgerFaults() {}
+
+    static LedgerException notOpened(ChannelId channel, Path folder, RocksDBException cause) {
+        String message = String.valueOf(cause.getMessage());
+        if (message.contains("Column families not opened")) {
+            return new LedgerException(
+                    "the ledger of channel " + channel + " in " + folder
+                            + " was written by a newer version, with tables that" + " this one does not know ("
+                            + message + "); start that version",
+                    cause);
+        }
+        return message.contains(folder.resolve("LOCK").toString())
+                ? new LedgerException(
+                        "the ledger of channel " + channel + " in " + folder + " is in use by another process ("
+                                + message + "); stop that one, or give this node a peer.fileSystemPath of its own",
+                        cause)
+                : of(channel, folder, cause);
+    }
+
+    public static LedgerException of(ChannelId channel, Path folder, RocksDBException cause) {
+        return isDamage(cause)
+                ? damaged(channel, folder, String.valueOf(cause.getMessage()), cause)
+                : new LedgerException(
+                        "the ledger of channel " + channel + " in " + folder + " failed: " + cause.getMessage() + "; "
+                                + remedy(String.valueOf(cause.getMessage())),
+                        cause);
+    }
+
+    /** A table that is gone is noticed when RocksDB opens it, which may be long after the database. */
+    private static boolean isDamage(RocksDBException cause) {
+        Status status = cause.getStatus();
+        return (status != null && DAMAGE.contains(status.getCode()))
+                || String.valueOf(cause.getMessage()).contains("No such file or directory");
+    }
+
+    private static String remedy(String message) {
+        if (message.contains("Too many open files")) {
+            return "this process may open no more files: raise its limit (ulimit -n)";
+        }
+        return message.contains("No space left") ? "free some space on its disk" : "check the health of its disk";
+    }
+
+    static LedgerException damaged(ChannelId channel, Path folder, String what, @Nullable Throwable cause) {
+        return new LedgerException(
+                "the ledger of channel " + channel + " in " + folder + " is damaged: " + what
+                        + "; stop the node, move that folder away and join the channel again: the blocks come back from"
+                        + " other peers and the ordering service",
+                cause);
+    }
+}

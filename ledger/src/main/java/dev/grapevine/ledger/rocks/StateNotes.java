@@ -1,0 +1,56 @@
+package dev.grapevine.ledger.rocks;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.store.Savepoint;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/** Single values about the world state. */
+public final class StateNotes {
+    public static final byte[] SAVEPOINT = "savepoint".getBytes(StandardCharsets.UTF_8);
+    private static final ByteString METADATA_USER = ByteString.copyFromUtf8("metadata/");
+
+    private StateNotes() {}
+
+    public static byte[] savepoint(Savepoint savepoint) {
+        return ByteBuffer.allocate(Long.BYTES + savepoint.commitHash().size())
+                .putLong(savepoint.height())
+                .put(savepoint.commitHash().asReadOnlyByteBuffer())
+                .array();
+    }
+
+    public static Savepoint savepoint(RocksTables open) throws RocksDBException {
+        return savepoint(open.db().get(open.of(Table.NOTES), SAVEPOINT));
+    }
+
+    public static Savepoint savepoint(byte @Nullable [] stored) {
+        return stored == null
+                ? Savepoint.NONE
+                : new Savepoint(
+                        ByteBuffer.wrap(stored).getLong(),
+                        ByteString.copyFrom(stored, Long.BYTES, stored.length - Long.BYTES));
+    }
+
+    public static byte[] metadataUser(ByteString namespace) {
+        return METADATA_USER.concat(namespace).toByteArray();
+    }
+
+    /** The chaincodes that have, or had, keys with metadata. */
+    public static Set<ByteString> metadataUsers(RocksTables open) throws RocksDBException {
+        Set<ByteString> users = new HashSet<>();
+        try (RocksIterator notes = open.db().newIterator(open.of(Table.NOTES))) {
+            notes.seek(METADATA_USER.toByteArray());
+            while (notes.isValid() && ByteString.copyFrom(notes.key()).startsWith(METADATA_USER)) {
+                users.add(ByteString.copyFrom(notes.key()).substring(METADATA_USER.size()));
+                notes.next();
+            }
+            notes.status();
+        }
+        return users;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.grapevine.ledger.rocks;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+
+/** The rows of a table whose keys begin alike. */
+public final class TableRows {
+    private TableRows() {}
+
+    /** Told of one row. */
+    public interface Visitor {
+        void visit(byte[] key, byte[] value) throws RocksDBException;
+    }
+
+    public static void each(RocksTables open, Table table, byte[] start, Visitor visitor) throws RocksDBException {
+        walk(open, table, start, rows -> visitor.visit(rows.key(), rows.value()));
+    }
+
+    /** The keys alone, of rows whose values may be large. */
+    public static List<byte[]> keys(RocksTables open, Table table, byte[] start) throws RocksDBException {
+        List<byte[]> keys = new ArrayList<>();
+        walk(open, table, start, rows -> keys.add(rows.key()));
+        return keys;
+    }
+
+    private interface Step {
+        void at(RocksIterator rows) throws RocksDBException;
+    }
+
+    /** Without an upper bound RocksDB would step over every tombstone up to the next live row, and the transient store is full of them. */
+    private static void walk(RocksTables open, Table table, byte[] start, Step step) throws RocksDBException {
+        byte[] end = successor(start);
+        try (Slice bound = new Slice(end);
+                ReadOptions options =
+                        end.length == 0 ? new ReadOptions() : new ReadOptions().setIterateUpperBound(bound);
+                RocksIterator rows = open.db().newIterator(open.of(table), options)) {
+            for (rows.seek(start); rows.isValid(); rows.next()) {
+                step.at(rows);
+            }
+            rows.status();
+        }
+    }
+
+    /** The first key after all keys that begin so; empty if there is none. */
+    private static byte[] successor(byte[] start) {
+        int length = start.length;
+        while (length > 0 && start[length - 1] == (byte) 0xff) {
+            length--;
+        }
+        byte[] end = Arrays.copyOf(start, length);
+        if (length > 0) {
+            end[length - 1]++;
+        }
+        return end;
+    }
+
+    /** The value of a row; null if there is no such row. */
+    public static byte @Nullable [] get(RocksTables open, Table table, byte[] key) throws RocksDBException {
+        return open.db().get(open.of(table), key);
+    }
+
+    public static boolean beginsWith(byte[] key, byte[] start) {
+        return key.length >= start.length && Arrays.equals(key, 0, start.length, start, 0, start.length);
+    }
+}

@@ -1,0 +1,133 @@
+package dev.grapevine.ledger.statedb;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.definition.Definitions;
+import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.simulator.PrivateValues;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.store.Savepoint;
+import dev.grapevine.ledger.store.StoreView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The world state of a channel, for readers on any thread. Each answer is of one moment; blocks are committed meanwhile. */
+public final class ChannelState {
+    private final BlockStore chain;
+    private final RocksStateStore store;
+    private final Supplier<@Nullable String> obstacle;
+
+    public ChannelState(BlockStore chain, RocksStateStore store, Supplier<@Nullable String> obstacle) {
+        this.chain = chain;
+        this.store = store;
+        this.obstacle = obstacle;
+    }
+
+    /** Up to which block it goes. It can be behind the chain, after an upgrade for example. */
+    public Savepoint savepoint() {
+        return store.savepoint();
+    }
+
+    /** As {@link LedgerMoment#revision}, of the state as it is now. */
+    public Object revision() {
+        return store.revision();
+    }
+
+    /** Why no block behind the {@link #savepoint} will ever be validated; empty if all is well. */
+    public Optional<String> obstacle() {
+        return Optional.ofNullable(obstacle.get());
+    }
+
+    /** Looks up a key. */
+    public Optional<StateEntry> get(Space space, ByteString key) {
+        return Optional.ofNullable(store.get(space, key));
+    }
+
+    /**
+     * Answers a question about the definitions of chaincodes, all of one moment: no block is committed meanwhile.
+     *
+     * @param config the configuration in force
+     */
+    public <T> T ofDefinitions(ChannelConfig config, Function<Definitions, T> question) {
+        return store.betweenCommits(() -> question.apply(new Definitions(store, config)));
+    }
+
+    /** A key and its entry. */
+    public record KeyedEntry(ByteString key, StateEntry entry) {
+
+        /** Without the key, which may be private. */
+        @Override
+        public String toString() {
+            return entry.toString();
+        }
+    }
+
+    /**
+     * Consecutive public keys of a chaincode, in the order of their bytes.
+     *
+     * @param start where to begin
+     * @param end where to stop, itself not included; empty for the last key
+     * @param limit most keys that are wanted
+     * @param maxBytes none is added once keys and values have so many bytes
+     */
+    public List<KeyedEntry> range(ByteString chaincode, ByteString start, ByteString end, int limit, long maxBytes) {
+        List<KeyedEntry> found = new ArrayList<>();
+        long bytes = 0;
+        try (StateCursor cursor = store.scan(chaincode, start, end)) {
+            while (found.size() < limit && bytes < maxBytes && cursor.next()) {
+                KeyedEntry next = new KeyedEntry(cursor.key(), cursor.entry());
+                bytes += next.key().size() + next.entry().value().size();
+                found.add(next);
+            }
+        }
+        return found;
+    }
+
+    /**
+     * The changes that transactions have made to a public key, the newest first. Goes back to where the chain begins.
+     *
+     * @param limit most changes that are wanted
+     * @param maxBytes none is added once values have so many bytes
+     */
+    public List<KeyModification> history(ByteString chaincode, ByteString key, int limit, long maxBytes) {
+        Space space = Space.ofPublic(chaincode);
+        List<KeyModification> changes = new ArrayList<>();
+        long bytes = 0;
+        for (Height place : store.history(space, key, limit)) {
+            if (bytes >= maxBytes) {
+                break;
+            }
+            KeyModification change = chain.modification(space, key, place);
+            bytes += change.value().size();
+            changes.add(change);
+        }
+        return changes;
+    }
+
+    /**
+     * The current state, to simulate transactions on. Close it.
+     *
+     * @param privateValues what this peer keeps of private data
+     */
+    public LedgerMoment moment(PrivateValues privateValues) {
+        return store.moment(privateValues);
+    }
+
+    /** Whether any block up to the {@link #savepoint} holds a transaction with this id, valid or not. */
+    public boolean hasTransaction(ByteString id) {
+        return store.hasTransaction(id);
+    }
+
+    /** The current state, for a snapshot. Close it. */
+    public StoreView view() {
+        return store.view();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.grapevine.ledger.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.ledger.update.Updates;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.Test;
+
+class ClaimComparisonTest {
+    /** As a Go peer has committed it, with its codes and its commit hash. */
+    private static final Block COMMITTED = RecordedChain.blocks().get(9);
+
+    private static final ClaimedVerdict CLAIM = ClaimedVerdict.of(COMMITTED);
+
+    private final AtomicLong differing = new AtomicLong();
+    private final ClaimComparison comparison = new ClaimComparison(RecordedChain.CHANNEL, differing::addAndGet);
+
+    private static ValidatedBlock found(ByteString codes, ByteString commitHash) {
+        return new ValidatedBlock(
+                COMMITTED,
+                codes,
+                commitHash,
+                List.of(),
+                new Updates(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    @Test
+    void countsBlocksOfWhichAnotherPeerSaysOtherwise() {
+        comparison.compare(found(CLAIM.codes(), CLAIM.commitHash()));
+        assertThat(differing).hasValue(0);
+
+        comparison.compare(found(ByteString.copyFrom(new byte[] {99}), CLAIM.commitHash()));
+        comparison.compare(found(CLAIM.codes(), ByteString.copyFromUtf8("another")));
+
+        assertThat(differing).hasValue(2);
+    }
+
+    @Test
+    void namesWhatIsAmbiguousAmongGoPeers() {
+        ClaimedVerdict faulty = new ClaimedVerdict(ByteString.copyFrom(new byte[] {10, 10}), ByteString.EMPTY);
+        ClaimedVerdict other = new ClaimedVerdict(ByteString.copyFrom(new byte[] {25, 11}), ByteString.EMPTY);
+
+        List<String> differences = faulty.differences(other);
+
+        assertThat(differences.get(0)).startsWith("transaction 0 has code 25, not 10 (ambiguous");
+        assertThat(differences.get(1)).isEqualTo("transaction 1 has code 11, not 10");
+    }
+}

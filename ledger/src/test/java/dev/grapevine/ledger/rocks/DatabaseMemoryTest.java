@@ -1,0 +1,83 @@
+package dev.grapevine.ledger.rocks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.proto.ChannelId;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DatabaseMemoryTest {
+    private static final int MIB = 1 << 20;
+
+    private final DatabaseMemory.Unwritten unwritten = new DatabaseMemory.Unwritten(100);
+    private final List<String> written = new ArrayList<>();
+    private final DatabaseMemory.Database idle = () -> written.add("idle");
+    private final DatabaseMemory.Database busy = () -> written.add("busy");
+
+    @Test
+    void hasTheDatabaseWriteTablesThatHasMostInMemory() {
+        unwritten.note(idle, 70);
+        unwritten.note(busy, 20);
+        assertThat(written).isEmpty();
+
+        unwritten.note(busy, 40);
+        assertThat(written).containsExactly("idle");
+
+        unwritten.note(busy, 90);
+        assertThat(written).containsExactly("idle");
+        unwritten.note(busy, 110);
+        assertThat(written).containsExactly("idle", "busy");
+    }
+
+    @Test
+    void aLargeBatchIsNotKeptInMemory(@TempDir Path folder) {
+        try (BlockStore chain = BlockStore.open(new ChannelId("large"), folder)) {
+            put(chain, 20 * MIB);
+
+            assertThat(inMemory(chain, "rocksdb.cur-size-all-mem-tables")).isLessThan(MIB);
+        }
+    }
+
+    @Test
+    void whatIsWrittenWithoutABlockCountsTowardsTheLimitOfAllChannels(@TempDir Path folder) {
+        List<BlockStore> chains = IntStream.range(0, 10)
+                .mapToObj(number -> BlockStore.open(new ChannelId("c" + number), folder.resolve("c" + number)))
+                .toList();
+        try {
+            for (BlockStore chain : chains) {
+                put(chain, 15 * MIB);
+                chain.syncLog();
+            }
+
+            assertThat(chains.stream()
+                            .mapToLong(chain -> inMemory(chain, "rocksdb.cur-size-active-mem-table"))
+                            .sum())
+                    .isLessThan(130 * MIB);
+        } finally {
+            chains.forEach(BlockStore::close);
+        }
+    }
+
+    private static void put(BlockStore chain, int bytes) {
+        chain.write((open, batch) -> batch.put(open.of(Table.TRANSIENT), new byte[1], new byte[bytes]));
+    }
+
+    private static long inMemory(BlockStore chain, String property) {
+        return chain.use(open -> open.db().getAggregatedLongProperty(property));
+    }
+
+    @Test
+    void takesNoAccountOfClosedOnes() {
+        unwritten.note(idle, 90);
+        unwritten.forget(idle);
+
+        unwritten.note(busy, 90);
+
+        assertThat(written).isEmpty();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.grapevine.ledger.rocks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.grapevine.ledger.chain.LedgerException;
+import org.junit.jupiter.api.Test;
+
+class FileDescriptorsTest {
+    @Test
+    void dividesTheTablesThatMayBeOpenAmongAllDatabases() {
+        FileDescriptors handles = new FileDescriptors(100_000);
+
+        assertThat(tables(handles, 1)).isEqualTo(512);
+        assertThat(tables(handles, 10)).isEqualTo(64);
+        assertThat(tables(handles, 100)).isEqualTo(6);
+        assertThat(tables(handles, 1)).isEqualTo(512);
+    }
+
+    /** Opens and closes databases until there are so many. */
+    private int tables(FileDescriptors handles, int databases) {
+        for (; open < databases; open++) {
+            handles.claim();
+        }
+        for (; open > databases; open--) {
+            handles.release();
+        }
+        return handles.tablesOfEach();
+    }
+
+    private int open;
+
+    @Test
+    void opensNoDatabaseThatWouldTakeTheHandlesOfOthers() {
+        FileDescriptors handles = new FileDescriptors(512);
+        for (int i = 0; i < 42; i++) {
+            handles.claim();
+        }
+
+        assertThatThrownBy(handles::claim)
+                .isInstanceOf(LedgerException.class)
+                .hasMessageContaining("more than 42 ledgers")
+                .hasMessageContaining("ulimit -n");
+        handles.release();
+        handles.claim();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.grapevine.ledger.rocks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.proto.ChannelId;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rocksdb.RocksDBException;
+
+class LedgerFaultsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "'While open a file for appending: CURRENT: Too many open files', ulimit -n",
+        "'While appending to file: 000004.log: No space left on device', free some space",
+        "'While pread: Input/output error', check the health of its disk",
+    })
+    void nameWhatIsMissingAndWhatToDo(String message, String remedy) {
+        LedgerException fault = LedgerFaults.of(new ChannelId("lab"), Path.of("chain"), new RocksDBException(message));
+
+        assertThat(fault).hasMessageContaining(message).hasMessageContaining(remedy);
+    }
+}
