@@ -2,6 +2,7 @@ package dev.grapevine.chaincode;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.conversation.Invocation;
@@ -96,7 +97,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                 this,
                 this,
                 id -> streams.get(id).ready(),
-                new LifecycleChaincode(OWN, Protocol.V3, this, Map.of(), Map::of, this),
+                new LifecycleChaincode(OWN, Protocol.V3, this, TemplateValues.NONE, Map::of, this),
                 call -> Optional.empty(),
                 new Invocation.Limits(100_000, new OwnCollection(OWN, 0, 0)),
                 over -> {

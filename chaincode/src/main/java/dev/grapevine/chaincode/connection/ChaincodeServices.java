@@ -65,7 +65,7 @@ public final class ChaincodeServices implements AutoCloseable {
     }
 
     private final InstalledPackages packages;
-    private final Map<String, String> values;
+    private final TemplateValues values;
     private final Dialer dialer;
     private final Duration startTimeout;
     private final StreamSettings settings;
@@ -85,7 +85,7 @@ public final class ChaincodeServices implements AutoCloseable {
      */
     public ChaincodeServices(
             InstalledPackages packages,
-            Map<String, String> values,
+            TemplateValues values,
             Dialer dialer,
             Duration startTimeout,
             StreamSettings settings) {

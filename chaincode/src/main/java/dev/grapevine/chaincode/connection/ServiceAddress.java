@@ -1,18 +1,17 @@
 package dev.grapevine.chaincode.connection;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.json.GoJson;
+import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,10 +26,14 @@ public record ServiceAddress(Endpoint address, Duration dialTimeout, Optional<Tl
     private static final String FILE = "connection.json";
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LONGEST_DIAL = Duration.ofHours(1);
-    /** A value that each peer fills in for itself; other expressions of Go's templates are refused. */
-    private static final Pattern TEMPLATE = Pattern.compile("\\{\\{\\s*(.*?)\\s*}}");
+    private static final Duration SHORTEST_DIAL = Duration.ofMillis(1);
+    private static final String TLS_REQUIRED = "tls_required";
+    private static final String CLIENT_AUTH_REQUIRED = "client_auth_required";
 
-    private static final JsonFactory JSON = new JsonFactory();
+    /** A target with a scheme of gRPC for Go: the scheme, the authority, and the host with its port. */
+    private static final Pattern TARGET = Pattern.compile("(?i)(dns|passthrough):(?!\\d+$)(?://([^/]*)/|/)?(.*)");
+
+    private static final Pattern UNIX_SOCKET = Pattern.compile("(?i)unix(-abstract)?:(?!\\d+$).*");
 
     /**
      * How the connection is secured.
@@ -49,87 +52,110 @@ public record ServiceAddress(Endpoint address, Duration dialTimeout, Optional<Tl
     }
 
     /**
-     * Reads the file of a package.
+     * Reads the file of an installed package.
      *
-     * @param values for the templates in it, by name
-     * @throws IOException if the file cannot be read, saying what to do
+     * @throws IOException if the file is missing or wrong, with the position and the cause
      */
-    public static ServiceAddress of(ChaincodePackage installed, Map<String, String> values) throws IOException {
-        ByteString file = Archive.find(installed.code(), FILE).orElse(null);
-        if (file == null) {
-            throw new IOException("there is no " + FILE + " in code.tar.gz, which says where the chaincode is served");
-        }
-        Map<String, String> fields = new HashMap<>();
-        for (Map.Entry<String, String> field : fields(file).entrySet()) {
-            fields.put(field.getKey(), fill(field.getValue(), values));
-        }
-        String address = fields.getOrDefault("address", "");
-        if (!Endpoint.parse(address).isAccepted()) {
-            throw new IOException("the address in " + FILE + " is '" + address + "', not host:port");
-        }
+    public static ServiceAddress of(ChaincodePackage installed, TemplateValues values) throws IOException {
+        return parse(file(installed), values);
+    }
+
+    /**
+     * Checks the file of a package that is about to be installed. Like Fabric, it refuses {@code "true"} in quotes. {@link #of} accepts
+     * that, because earlier releases installed such packages.
+     */
+    public static void check(ChaincodePackage offered, TemplateValues values) throws IOException {
+        ByteString file = file(offered);
+        GoJson json = GoJson.parse(FILE, file);
+        json.field(TLS_REQUIRED).bool();
+        json.field(CLIENT_AUTH_REQUIRED).bool();
+        parse(file, values);
+    }
+
+    /** Reads a {@code connection.json} that an external builder has released. The builder has filled in any templates. */
+    public static ServiceAddress ofReleased(ByteString file) throws JsonException {
+        return parse(file, TemplateValues.VERBATIM);
+    }
+
+    /** Reads the contents of a package's {@code connection.json}. */
+    public static ServiceAddress parse(ByteString file, TemplateValues values) throws JsonException {
+        GoJson json = GoJson.parse(FILE, file);
         return new ServiceAddress(
-                Endpoint.parse(address).value(), duration(fields.getOrDefault("dial_timeout", "")), tls(fields));
+                endpoint(json.field("address"), values),
+                dialTimeout(json.field("dial_timeout"), values),
+                tls(json, values));
     }
 
-    private static Map<String, String> fields(ByteString json) throws IOException {
-        Map<String, String> fields = new HashMap<>();
-        try (JsonParser parser = JSON.createParser(json.newInput())) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new IOException(FILE + " holds no object");
-            }
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                // Go's JSON reader takes the names of fields in any case.
-                String name = parser.currentName().toLowerCase(Locale.ROOT);
-                if (parser.nextToken().isScalarValue()) {
-                    fields.put(name, parser.getText());
-                }
-                parser.skipChildren();
-            }
+    private static ByteString file(ChaincodePackage contents) throws IOException {
+        return Archive.find(contents.code(), FILE)
+                .orElseThrow(() -> new IOException(
+                        "there is no " + FILE + " in code.tar.gz, which says where the chaincode is served"));
+    }
+
+    private static Endpoint endpoint(GoJson field, TemplateValues values) throws JsonException {
+        String target = required(field, values, "");
+        String is = "is '" + Printable.of(target) + "', ";
+        if (UNIX_SOCKET.matcher(target).matches()) {
+            throw field.error(is + "but Unix sockets are not supported; use host:port");
         }
-        return fields;
-    }
-
-    private static String fill(String text, Map<String, String> values) throws IOException {
-        Matcher templates = TEMPLATE.matcher(text);
-        StringBuilder filled = new StringBuilder();
-        while (templates.find()) {
-            String expression = templates.group(1);
-            String value = expression.startsWith(".") ? values.get(expression.substring(1)) : null;
-            if (value == null) {
-                throw new IOException(FILE + " has '{{" + expression + "}}', and CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG"
-                        + " has no such value");
+        String hostAndPort = target;
+        Matcher uri = TARGET.matcher(target);
+        if (uri.matches()) {
+            boolean dns = uri.group(1).equalsIgnoreCase("dns");
+            if (dns && uri.group(2) != null && !uri.group(2).isEmpty()) {
+                throw field.error(is + "but choosing a DNS server is not supported; use dns:///host:port");
             }
-            templates.appendReplacement(filled, Matcher.quoteReplacement(value));
+            boolean lacksPort = !uri.group(3).contains(":") || uri.group(3).endsWith("]");
+            hostAndPort = uri.group(3) + (dns && lacksPort && !uri.group(3).isEmpty() ? ":443" : "");
         }
-        return templates.appendTail(filled).toString();
+        Verdict<Endpoint> endpoint =
+                Endpoint.parse(hostAndPort.startsWith(":") ? "localhost" + hostAndPort : hostAndPort);
+        return endpoint.accepted().orElseThrow(() -> field.error(is + "not host:port"));
     }
 
-    private static Duration duration(String text) throws IOException {
-        if (text.isEmpty()) {
+    /** A Go peer reads a number as nanoseconds, and zero as the default. */
+    private static Duration dialTimeout(GoJson field, TemplateValues values) throws JsonException {
+        String text = field.kind() == GoJson.Kind.NUMBER ? (long) field.float64() + "ns" : values.fill(field);
+        Duration timeout = GoDuration.parse(text.isEmpty() ? "0" : text)
+                .filter(duration -> duration.isZero() || duration.compareTo(SHORTEST_DIAL) >= 0)
+                .orElseThrow(() ->
+                        field.error("is '" + Printable.of(text) + "', not a duration of at least 1ms such as \"10s\""));
+        if (timeout.isZero()) {
             return DIAL_TIMEOUT;
         }
-        return GoDuration.parse(text)
-                .filter(duration -> !duration.isZero() && duration.compareTo(LONGEST_DIAL) <= 0)
-                .orElseThrow(() -> new IOException("dial_timeout in " + FILE + " is '" + text
-                        + "', not a duration such as 10s, of an hour at most"));
+        return timeout.compareTo(LONGEST_DIAL) > 0 ? LONGEST_DIAL : timeout;
     }
 
-    private static Optional<Tls> tls(Map<String, String> fields) throws IOException {
-        if (!Boolean.parseBoolean(fields.get("tls_required"))) {
+    private static Optional<Tls> tls(GoJson json, TemplateValues values) throws JsonException {
+        if (!flag(json.field(TLS_REQUIRED), values)) {
             return Optional.empty();
         }
-        String roots = fields.getOrDefault("root_cert", "");
-        if (roots.isEmpty()) {
-            throw new IOException(FILE + " demands TLS and has no root_cert");
+        String roots = required(json.field("root_cert"), values, ", but " + TLS_REQUIRED + " is true");
+        String domain = values.fill(json.field("domain"));
+        if (!flag(json.field(CLIENT_AUTH_REQUIRED), values)) {
+            return Optional.of(new Tls(roots, "", "", domain));
         }
-        if (!Boolean.parseBoolean(fields.get("client_auth_required"))) {
-            return Optional.of(new Tls(roots, "", "", fields.getOrDefault("domain", "")));
+        String because = ", but " + CLIENT_AUTH_REQUIRED + " is true";
+        return Optional.of(new Tls(
+                roots,
+                required(json.field("client_cert"), values, because),
+                required(json.field("client_key"), values, because),
+                domain));
+    }
+
+    private static boolean flag(GoJson field, TemplateValues values) throws JsonException {
+        String quoted = field.kind() == GoJson.Kind.STRING ? values.fill(field).toLowerCase(Locale.ROOT) : "";
+        return quoted.equals("true") || (!quoted.equals("false") && field.bool());
+    }
+
+    private static String required(GoJson field, TemplateValues values, String because) throws JsonException {
+        if (field.string().isEmpty()) {
+            throw field.error("is missing or empty" + because);
         }
-        String certificate = fields.getOrDefault("client_cert", "");
-        String key = fields.getOrDefault("client_key", "");
-        if (certificate.isEmpty() || key.isEmpty()) {
-            throw new IOException(FILE + " demands client authentication and lacks client_cert or client_key");
+        String text = values.fill(field);
+        if (text.isEmpty()) {
+            throw field.error("has a template that produces nothing; " + values);
         }
-        return Optional.of(new Tls(roots, certificate, key, fields.getOrDefault("domain", "")));
+        return text;
     }
 }

@@ -1,43 +1,67 @@
 package dev.grapevine.chaincode.connection;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
-import java.util.HashMap;
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.template.GoTemplate;
+import dev.grapevine.chaincode.template.TemplateException;
+import dev.grapevine.proto.json.GoJson;
+import dev.grapevine.proto.json.JsonException;
 import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** What a peer fills into the addresses of chaincode services, so that several peers can install one package. */
+/** The values that a peer fills into the templates of {@code connection.json}, so that several peers can install one package. */
 public final class TemplateValues {
+    /** The values of a peer on which the variable is not set. */
+    public static final TemplateValues NONE = new TemplateValues(null, true);
+
+    /** For a file that has no templates. */
+    static final TemplateValues VERBATIM = new TemplateValues(null, false);
+
     private static final String VARIABLE = "CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG";
 
-    private TemplateValues() {}
+    private final @Nullable Object data;
+    private final boolean fills;
+
+    private TemplateValues(@Nullable Object data, boolean fills) {
+        this.data = data;
+        this.fills = fills;
+    }
 
     /**
-     * Reads the variable that Fabric's builder for such chaincodes reads: a JSON object of texts.
+     * Reads the environment variable that Fabric's builder for chaincode services reads.
      *
-     * @throws IOException if the variable holds anything else
+     * @throws JsonException if the variable holds anything but a JSON object
      */
-    public static Map<String, String> of(Map<String, String> environment) throws IOException {
-        Map<String, String> values = new HashMap<>();
+    public static TemplateValues of(Map<String, String> environment) throws JsonException {
         String text = environment.getOrDefault(VARIABLE, "");
         if (text.isBlank()) {
-            return values;
+            return NONE;
         }
-        try (JsonParser parser = new JsonFactory().createParser(text)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new IOException("not an object");
-            }
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                String name = parser.currentName();
-                parser.nextToken();
-                values.put(name, parser.getText());
-                parser.skipChildren();
-            }
-        } catch (IOException e) {
-            throw new IOException(
-                    VARIABLE + " must be a JSON object such as {\"peername\":\"peer0\"}: " + e.getMessage(), e);
+        GoJson json = GoJson.parse(VARIABLE, ByteString.copyFromUtf8(text));
+        if (json.kind() != GoJson.Kind.OBJECT && json.kind() != GoJson.Kind.NULL) {
+            throw json.error("must be an object such as {\"peername\":\"peer0\"}");
         }
-        return values;
+        return new TemplateValues(json.any(), true);
+    }
+
+    /** Returns the values of a variable that holds only strings. */
+    public static TemplateValues ofStrings(Map<String, String> values) {
+        return new TemplateValues(new TreeMap<>(values), true);
+    }
+
+    /** Returns a string of {@code connection.json} with its template filled in. */
+    String fill(GoJson field) throws JsonException {
+        try {
+            return fills ? GoTemplate.execute(field.string(), data) : field.string();
+        } catch (TemplateException e) {
+            throw field.error("has a template that fails: " + e.getMessage() + "; " + this);
+        }
+    }
+
+    /** Names the keys only, since the values may be private keys. */
+    @Override
+    public String toString() {
+        return VARIABLE + (data instanceof Map<?, ?> map ? " has the keys " + map.keySet() : " is not set")
+                + " on this peer";
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.lifecycle;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
@@ -10,7 +11,6 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ record LifecycleCall(
             String mspId,
             Protocol protocol,
             InstalledPackages packages,
-            Map<String, String> templateValues,
+            TemplateValues templateValues,
             ChannelDefinitions definitions) {}
 
     Simulator state() {

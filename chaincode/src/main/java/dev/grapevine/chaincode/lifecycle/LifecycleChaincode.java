@@ -3,6 +3,7 @@ package dev.grapevine.chaincode.lifecycle;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.proposal.Access;
@@ -105,7 +106,7 @@ public final class LifecycleChaincode {
             String mspId,
             Protocol protocol,
             InstalledPackages packages,
-            Map<String, String> templateValues,
+            TemplateValues templateValues,
             ChannelDefinitions definitions,
             Access access) {
         this.peer = new LifecycleCall.Peer(mspId, protocol, packages, templateValues, definitions);

@@ -2,6 +2,7 @@ package dev.grapevine.chaincode.lifecycle;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.connection.ServiceAddress;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.ChaincodePackage;
@@ -20,8 +21,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodeResul
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodesResult;
 
 /** Installs packages and answers queries for installed packages. */
-record PackageFunctions(
-        InstalledPackages packages, Map<String, String> templateValues, ChannelDefinitions definitions) {
+record PackageFunctions(InstalledPackages packages, TemplateValues templateValues, ChannelDefinitions definitions) {
     InstallChaincodeResult install(InstallChaincodeArgs arguments) {
         ChaincodePackage installed = ChaincodePackage.read(arguments.getChaincodeInstallPackage());
         PackageId id = installed.id();
@@ -34,7 +34,7 @@ record PackageFunctions(
                     + " that runs by itself, and pack its connection.json as type " + ChaincodePackage.SERVICE);
         }
         try {
-            ServiceAddress unused = ServiceAddress.of(installed, templateValues);
+            ServiceAddress.check(installed, templateValues);
         } catch (IOException e) {
             throw new EndorsementException("could not build chaincode: " + e.getMessage());
         }

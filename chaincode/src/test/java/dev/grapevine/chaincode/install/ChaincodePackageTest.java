@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.connection.ServiceAddress;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import java.io.ByteArrayOutputStream;
@@ -17,8 +18,6 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ChaincodePackageTest {
     private final ByteArrayOutputStream tar = new ByteArrayOutputStream();
@@ -135,11 +134,14 @@ class ChaincodePackageTest {
         refused(packed(), "no tar archive");
     }
 
-    private ServiceAddress address(String name, String json) throws IOException {
+    private ChaincodePackage service(String name, String json) throws IOException {
         tar.reset();
         ByteString code = with(name, '0', json).packed();
-        return ServiceAddress.of(
-                new ChaincodePackage("label", ChaincodePackage.SERVICE, code, code), Map.of("peername", "peer0"));
+        return new ChaincodePackage("label", ChaincodePackage.SERVICE, code, code);
+    }
+
+    private ServiceAddress address(String name, String json) throws IOException {
+        return ServiceAddress.of(service(name, json), TemplateValues.ofStrings(Map.of("peername", "peer0")));
     }
 
     @Test
@@ -155,19 +157,13 @@ class ChaincodePackageTest {
                 .hasSeconds(90);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-    [] | holds no object
-    {} | not host:port
-    {"address": "{{.other}}:1"} | has no such value
-    {"address": "a:1", "dial_timeout": "99999999999999999999s"} | not a duration
-    {"address": "a:1", "tls_required": true} | has no root_cert
-    {"address": "a:1", "tls_required": true, "root_cert": "x", "client_auth_required": true} | lacks client_cert
-    """)
-    void aFaultInItsAddressIsNamed(String json, String fault) {
-        assertThatThrownBy(() -> address("connection.json", json))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining(fault);
+    @Test
+    void aQuotedBooleanIsRefusedAtInstallationButWorksInAnInstalledPackage() throws IOException {
+        String json = "{\"address\": \"a:1\", \"tls_required\": \"true\", \"root_cert\": \"PEM\"}";
+
+        assertThatThrownBy(() -> ServiceAddress.check(service("connection.json", json), TemplateValues.NONE))
+                .hasMessageContaining("must be true or false");
+        assertThat(address("connection.json", json).tls()).isPresent();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.OfflineEndorser;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.proposal.Access;
@@ -37,7 +38,7 @@ class LifecycleChaincodeTest implements Access {
                 false);
 
         try (Simulator simulator = new Simulator(peer.moment(), here.transactionId())) {
-            Response response = new LifecycleChaincode("Org1MSP", Protocol.V3, peer, Map.of(), Map::of, this)
+            Response response = new LifecycleChaincode("Org1MSP", Protocol.V3, peer, TemplateValues.NONE, Map::of, this)
                     .call(
                             elsewhere,
                             List.of(ByteString.copyFromUtf8("QueryChaincodeDefinitions"), ByteString.EMPTY),

@@ -3,6 +3,7 @@ package dev.grapevine.cli.recording;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
@@ -43,7 +44,7 @@ final class RecordedPeer {
     private static final int QUERY_RESULTS = 2_700;
 
     /** The recorded packages leave a digit of their port to each peer. */
-    private static final Map<String, String> TEMPLATE_VALUES = Map.of("slot", "1");
+    private static final TemplateValues TEMPLATE_VALUES = TemplateValues.ofStrings(Map.of("slot", "1"));
 
     /** System chaincodes that tell of the peer itself; their answers are taken over. */
     private static final Set<String> TAKEN_OVER = Set.of("cscc", "qscc");

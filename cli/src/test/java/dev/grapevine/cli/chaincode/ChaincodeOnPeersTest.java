@@ -378,7 +378,7 @@ class ChaincodeOnPeersTest {
     @Tag("endorsement-35")
     void aPackageWithoutAUsableAddressIsRefusedAndLeavesNoFile() throws IOException {
         assertThat(fail(org1.run("deploy", "-n", "broken", "--address=nowhere")))
-                .contains("the address in connection.json is 'nowhere', not host:port");
+                .contains("connection.json, line 1, column 12: \"address\" is 'nowhere', not host:port");
         assertThat(fail(org1.run("deploy", "-n", "broken", "--address={{.peername}}:9999")))
                 .contains("CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG");
 

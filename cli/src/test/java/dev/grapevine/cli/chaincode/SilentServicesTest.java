@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.chaincode.connection.ChaincodeServices;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.conversation.StreamSettings;
@@ -23,7 +24,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
@@ -48,7 +48,7 @@ class SilentServicesTest {
         packages.add(installed);
         return new ChaincodeServices(
                 packages,
-                Map.of(),
+                TemplateValues.NONE,
                 address -> ClientChannels.to(address.address(), null).build(),
                 startTimeout,
                 new StreamSettings(Protocol.V3, memory, Meters.NONE));

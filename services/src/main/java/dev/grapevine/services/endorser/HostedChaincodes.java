@@ -66,7 +66,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         this.channels = channels;
         this.reviews = MoreExecutors.newSequentialExecutor(host.resources().services());
         String mspId = host.self().mspId().name();
-        Map<String, String> templateValues = TemplateValues.of(System.getenv());
+        TemplateValues templateValues = TemplateValues.of(System.getenv());
         PackageFolder packages = new PackageFolder(host.folder(), this::review);
         invokable = new InvokableChaincodes(channels, packages, mspId);
         services = new ChaincodeServices(

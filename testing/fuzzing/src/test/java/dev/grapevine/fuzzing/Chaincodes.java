@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.chaincode.OfflineEndorser;
 import dev.grapevine.chaincode.connection.ServiceAddress;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.install.ChaincodePackage;
@@ -203,7 +204,8 @@ final class Chaincodes {
 
     private static void install(ByteString file) {
         try {
-            ServiceAddress unused = ServiceAddress.of(ChaincodePackage.read(file), Map.of("peername", "peer0"));
+            ServiceAddress unused = ServiceAddress.of(
+                    ChaincodePackage.read(file), TemplateValues.ofStrings(Map.of("peername", "peer0")));
         } catch (EndorsementException | IOException refused) {
             // The administrator is told why.
         }
