@@ -9,7 +9,7 @@ final class Difference extends RuntimeException {
 
     private static final int SHOWN = 300;
 
-    private Difference(String what, String here, String recorded) {
+    Difference(String what, String here, String recorded) {
         super(what + ": " + here + " here, " + recorded + " in the recording", null, false, false);
     }
 

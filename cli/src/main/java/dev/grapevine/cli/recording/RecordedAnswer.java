@@ -24,20 +24,15 @@ record RecordedAnswer(JsonNode line, ProposalResponse recorded) {
     }
 
     void compare(CompletableFuture<Answer> given) {
+        String there = line.has("grpc") ? line.path("message").asText() : "";
         try {
             Answer answer = given.join();
-            Difference.requireEqual(
-                    "error of the call",
-                    "",
-                    line.has("grpc") ? line.path("message").asText() : "");
+            Difference.require(!line.has("grpc"), "error of the call", "", there);
             compare(answer);
         } catch (CompletionException e) {
-            if (e.getCause() instanceof Difference difference) {
-                throw difference;
-            }
             String here = String.valueOf(e.getCause() == null ? e : e.getCause().getMessage());
-            String there = line.has("grpc") ? line.path("message").asText() : "";
-            Difference.require(PeerSpecificTexts.areEqual(here, there), "error of the call", here, there);
+            Difference.require(
+                    line.has("grpc") && PeerSpecificTexts.areEqual(here, there), "error of the call", here, there);
         }
     }
 
@@ -82,8 +77,8 @@ record RecordedAnswer(JsonNode line, ProposalResponse recorded) {
         Difference.requireEqual("results", ours.getResults(), theirs.getResults());
         Difference.requireEqual("event", ours.getEvents(), theirs.getEvents());
         Difference.requireEqual("chaincode", ours.getChaincodeId(), theirs.getChaincodeId());
-        // The response stands in the payload as well. The message has been compared, but for the part that differs
-        // between peers.
+        // The payload has a copy of the response, whose message may end differently on each peer.
+        compare(ours.getResponse(), theirs.getResponse(), unordered);
         ByteString rest = here.toBuilder()
                 .setExtension(ours.toBuilder()
                         .setResponse(theirs.getResponse())

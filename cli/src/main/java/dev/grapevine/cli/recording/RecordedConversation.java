@@ -12,6 +12,7 @@ import dev.grapevine.proto.Meters;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -20,10 +21,13 @@ import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.QueryStateNext;
 
-/** Speaks for the recorded chaincodes, and compares what is said to them with what the recorded peer said. */
+/**
+ * Speaks for the recorded chaincodes, and compares what is said to them with what the recorded peer said. The peer's messages are only
+ * collected while its code runs, and compared afterwards, because an executor of the peer would swallow a {@link Difference}.
+ */
 final class RecordedConversation {
     /**
-     * A recorded message.
+     * A message between the peer and a chaincode.
      *
      * @param chaincode the label of the package that speaks or is spoken to
      */
@@ -33,8 +37,10 @@ final class RecordedConversation {
     private final Map<String, String> registered;
     private final Map<String, ChaincodeStream> streams = new HashMap<>();
     private final Deque<Said> left = new ArrayDeque<>();
-    /** The last request of each package's chaincode. */
-    private final Map<String, ChaincodeMessage.Type> asked = new HashMap<>();
+    /** The messages of this peer that have not been compared yet. */
+    private final Deque<Said> sent = new ArrayDeque<>();
+    /** The unanswered requests of each package's chaincode. */
+    private final Map<String, Deque<ChaincodeMessage.Type>> asked = new HashMap<>();
     /** A peer names queries as it likes: this peer's ids of queries, by the ids in the recording. */
     private final Map<String, String> queries = new HashMap<>();
 
@@ -46,6 +52,8 @@ final class RecordedConversation {
 
     void begin(JsonNode messages) {
         left.clear();
+        sent.clear();
+        asked.clear();
         queries.clear();
         messages.forEach(each -> left.add(new Said(
                 each.path(0).asText().equals("peer"),
@@ -83,7 +91,7 @@ final class RecordedConversation {
         public void send(ChaincodeMessage message) {
             if (message.getType() != ChaincodeMessage.Type.REGISTERED
                     && message.getType() != ChaincodeMessage.Type.READY) {
-                compare(label, message);
+                sent.add(new Said(true, label, message));
             }
         }
 
@@ -93,17 +101,32 @@ final class RecordedConversation {
         }
     }
 
-    private void compare(String label, ChaincodeMessage here) {
-        Said recorded = left.poll();
-        if (recorded == null || !recorded.byPeer()) {
-            Difference.requireEqual("who speaks", "the peer", recorded == null ? "nobody" : "the chaincode");
-            return;
+    /** Follows the recording to its end, or to the first message of the recorded peer that this peer has not sent. */
+    void follow() {
+        while (!left.isEmpty() && !(left.element().byPeer() && sent.isEmpty())) {
+            Said next = left.remove();
+            if (next.byPeer()) {
+                Said here = sent.remove();
+                Difference.requireEqual("to whom the peer speaks", here.chaincode(), next.chaincode());
+                compare(here.chaincode(), here.message(), next.message());
+            } else {
+                speak(next.chaincode(), next.message());
+            }
         }
-        Difference.requireEqual("to whom the peer speaks", label, recorded.chaincode());
-        ChaincodeMessage there = recorded.message();
-        ChaincodeMessage.Type question = asked.getOrDefault(label, ChaincodeMessage.Type.UNDEFINED);
+    }
+
+    private Deque<ChaincodeMessage.Type> requestsOf(String label) {
+        return asked.computeIfAbsent(label, first -> new ArrayDeque<>());
+    }
+
+    private void compare(String label, ChaincodeMessage here, ChaincodeMessage there) {
+        ChaincodeMessage.Type question = isCall(there)
+                ? ChaincodeMessage.Type.UNDEFINED
+                : Objects.requireNonNullElse(requestsOf(label).poll(), ChaincodeMessage.Type.UNDEFINED);
         String what = "message to " + label + (question == ChaincodeMessage.Type.UNDEFINED ? "" : " after " + question);
-        Difference.requireEqual(what + ", type", here.getType(), there.getType());
+        Difference.require(here.getType() == there.getType(), what + ", type", summary(here), summary(there));
+        Difference.requireEqual(what + ", transaction", here.getTxid(), there.getTxid());
+        Difference.requireEqual(what + ", channel", here.getChannelId(), there.getChannelId());
         if (here.getType() == ChaincodeMessage.Type.ERROR) {
             String text = here.getPayload().toStringUtf8();
             Difference.require(
@@ -118,9 +141,20 @@ final class RecordedConversation {
         }
     }
 
+    private static boolean isCall(ChaincodeMessage message) {
+        return message.getType() == ChaincodeMessage.Type.TRANSACTION
+                || message.getType() == ChaincodeMessage.Type.INIT;
+    }
+
+    private static String summary(ChaincodeMessage message) {
+        return message.getType() == ChaincodeMessage.Type.ERROR
+                ? "ERROR " + message.getPayload().toStringUtf8()
+                : message.getType().name();
+    }
+
     private static boolean isQuery(ChaincodeMessage.Type type) {
         return switch (type) {
-            case GET_STATE_BY_RANGE, GET_HISTORY_FOR_KEY, QUERY_STATE_NEXT, QUERY_STATE_CLOSE -> true;
+            case GET_STATE_BY_RANGE, GET_QUERY_RESULT, GET_HISTORY_FOR_KEY, QUERY_STATE_NEXT, QUERY_STATE_CLOSE -> true;
             default -> false;
         };
     }
@@ -136,23 +170,21 @@ final class RecordedConversation {
                 .build();
     }
 
-    /** Has the chaincode say what comes next; false if it said nothing more. */
-    boolean next() {
-        Said next = left.poll();
-        if (next == null) {
-            return false;
+    private void speak(String label, ChaincodeMessage recorded) {
+        ChaincodeStream stream = streams.get(label);
+        if (stream == null) {
+            throw new Difference("chaincode " + label, "not called", summary(recorded));
         }
-        Difference.requireEqual("who speaks", "nobody", next.byPeer() ? "the peer" : "nobody");
-        ChaincodeMessage.Type type = next.message().getType();
-        asked.put(next.chaincode(), type);
-        ChaincodeMessage message =
+        ChaincodeMessage.Type type = recorded.getType();
+        if (type != ChaincodeMessage.Type.COMPLETED && type != ChaincodeMessage.Type.ERROR) {
+            requestsOf(label).add(type);
+        }
+        stream.receive(
                 type == ChaincodeMessage.Type.QUERY_STATE_NEXT || type == ChaincodeMessage.Type.QUERY_STATE_CLOSE
-                        ? next.message().toBuilder()
-                                .setPayload(ourName(next.message().getPayload()))
+                        ? recorded.toBuilder()
+                                .setPayload(ourName(recorded.getPayload()))
                                 .build()
-                        : next.message();
-        Objects.requireNonNull(streams.get(next.chaincode())).receive(message);
-        return true;
+                        : recorded);
     }
 
     /** Requests for more results, and to end a query, have the same form. */
@@ -168,7 +200,18 @@ final class RecordedConversation {
         }
     }
 
+    /** Requires that this peer has sent every recorded message, and no other. */
     void requireNothingLeft() {
-        Difference.requireEqual("messages after the last", 0, left.size());
+        Difference.requireEqual("next message of the peer", first(sent), first(left));
+    }
+
+    private static String first(Deque<Said> messages) {
+        Said next = messages.peek();
+        return next == null ? "none" : summary(next.message()) + " to " + next.chaincode();
+    }
+
+    /** Ends the transactions that a difference has left unfinished, so that the next proposal starts afresh. */
+    void abandon() {
+        List.copyOf(streams.values()).forEach(stream -> stream.end("the conversation differs from the recording"));
     }
 }

@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 
@@ -107,22 +106,31 @@ final class RecordedPeer {
     /**
      * Answers a recorded proposal.
      *
-     * @return done; fails as the call fails
+     * @throws Difference at the first message to a chaincode, or part of the answer, that is not the recorded one
      */
-    CompletableFuture<Answer> answer(JsonNode line, ProposalResponse response) {
-        recorded = response.getResponse();
+    void play(JsonNode line) {
+        RecordedAnswer expected = RecordedAnswer.of(line);
+        recorded = expected.recorded().getResponse();
         conversation.begin(line.path("messages"));
         SignedProposal signed =
                 Recording.parse(Recording.bytes(line.path("proposal")), SignedProposal.getDefaultInstance());
         CompletableFuture<Answer> answer = CompletableFuture.completedFuture(signed)
                 .thenApply(UnpackedProposal::unpack)
                 .thenCompose(call -> endorser.process(call, Purpose.ENDORSEMENT));
-        while (!answer.isDone()) {
-            if (!conversation.next()) {
+        try {
+            conversation.follow();
+            if (!answer.isDone()) {
+                // The recorded chaincode has fallen silent, and the recorded peer has run into its timeout.
+                conversation.requireNothingLeft();
                 List.copyOf(deadlines).forEach(Runnable::run);
             }
+            Difference.require(answer.isDone(), "an answer", false, true);
+            expected.compare(answer);
+            conversation.requireNothingLeft();
+        } catch (Difference difference) {
+            conversation.abandon();
+            throw difference;
         }
-        return answer;
     }
 
     private static final class Packages implements InstalledPackages {

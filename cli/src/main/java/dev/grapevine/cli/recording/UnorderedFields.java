@@ -34,7 +34,13 @@ final class UnorderedFields {
 
     private static List<String> sorted(UnknownFieldSet.Field field) {
         return Stream.concat(
-                        field.getVarintList().stream().map(String::valueOf),
+                        Stream.of(
+                                        field.getVarintList(),
+                                        field.getFixed32List(),
+                                        field.getFixed64List(),
+                                        field.getGroupList())
+                                .flatMap(List::stream)
+                                .map(String::valueOf),
                         field.getLengthDelimitedList().stream().map(UnorderedFields::sorted))
                 .sorted()
                 .toList();

@@ -126,8 +126,7 @@ public final class VerifyEndorsementsCommand implements Callable<Integer> {
         proposals++;
         ObjectNode result = Json.object().put("n", line.path("n").asInt());
         try {
-            RecordedAnswer recorded = RecordedAnswer.of(line);
-            recorded.compare(peer.answer(line, recorded.recorded()));
+            peer.play(line);
             result.put("ok", true);
         } catch (Difference difference) {
             differences++;
