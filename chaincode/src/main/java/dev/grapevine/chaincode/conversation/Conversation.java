@@ -15,9 +15,14 @@ import org.slf4j.LoggerFactory;
 /**
  * One transaction of one chaincode: the peer sends the call, answers the chaincode's requests one after the other, and gets the result. All
  * work of a proposal, calls among chaincodes included, runs on one lane, so that a timeout never closes the snapshot that a request is reading.
+ *
+ * <p>Every request gets one response, however the transaction ends: a shim waits for it without a timeout, on one of its few threads.
  */
 public final class Conversation implements ChaincodeStream.Transaction {
     private static final Logger log = LoggerFactory.getLogger(Conversation.class);
+
+    /** Fabric's reason for refusing a request of a transaction that is over. */
+    private static final String OVER = "no ledger context";
 
     /** Runs a chaincode that another chaincode calls. */
     @FunctionalInterface
@@ -31,7 +36,9 @@ public final class Conversation implements ChaincodeStream.Transaction {
     private final Calls calls;
     private final Executor lane;
     private final StateRequests state;
-    private final Queue<ChaincodeMessage> waiting = new ArrayDeque<>();
+    /** The requests without a response; the first one is being served. A chaincode with threads of its own can have several. */
+    private final Queue<ChaincodeMessage> unanswered = new ArrayDeque<>();
+
     private final CompletableFuture<ChaincodeMessage> last = new CompletableFuture<>();
     private boolean calling;
     private boolean hasLogged;
@@ -82,6 +89,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
             // The lane may be busy for a while, and a flood must not queue one task for each message meanwhile.
             stream.finish(invocation.channelName(), invocation.proposal().transactionId());
             lane.execute(() -> fail(EndorsementException.text(e)));
+            turnAway(message, EndorsementException.text(e));
         }
     }
 
@@ -90,19 +98,32 @@ public final class Conversation implements ChaincodeStream.Transaction {
         lane.execute(() -> fail(ChaincodeStream.TERMINATED));
     }
 
+    private static boolean isLast(ChaincodeMessage message) {
+        return message.getType() == ChaincodeMessage.Type.COMPLETED || message.getType() == ChaincodeMessage.Type.ERROR;
+    }
+
+    private void turnAway(ChaincodeMessage message, String why) {
+        if (!isLast(message)) {
+            stream.send(StateRequests.failure(message, why));
+        }
+    }
+
     private void take(ChaincodeMessage message) {
         if (last.isDone()) {
-            return;
-        }
-        if (message.getType() == ChaincodeMessage.Type.COMPLETED || message.getType() == ChaincodeMessage.Type.ERROR) {
+            turnAway(message, OVER);
+        } else if (isLast(message)) {
             stream.answered(true);
-            finish();
+            finish(OVER);
             last.complete(message);
-        } else if (calling) {
-            // A chaincode with threads of its own can ask before it has the answer to its last request.
-            waiting.add(message);
         } else {
-            answer(message);
+            unanswered.add(message);
+            proceed();
+        }
+    }
+
+    private void proceed() {
+        while (!calling && !unanswered.isEmpty()) {
+            answer(unanswered.element());
         }
     }
 
@@ -136,12 +157,14 @@ public final class Conversation implements ChaincodeStream.Transaction {
     }
 
     private void reply(ChaincodeMessage request, ByteString payload, long begun) {
+        unanswered.remove();
         stream.send(message(ChaincodeMessage.Type.RESPONSE, payload).build());
         count(request, true, begun);
     }
 
     /** The Java shim hides the text of an error from the contract, so the log has the first error of each transaction. */
     private void refuse(ChaincodeMessage request, String why, long begun) {
+        unanswered.remove();
         stream.send(StateRequests.failure(request, why));
         count(request, false, begun);
         if (!hasLogged) {
@@ -189,9 +212,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
         } else {
             reply(request, answer.toByteString(), begun);
         }
-        while (!calling && !waiting.isEmpty()) {
-            take(waiting.remove());
-        }
+        proceed();
     }
 
     private void timeOut() {
@@ -215,7 +236,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
                     invocation.chaincode(),
                     invocation.proposal().transactionId(),
                     why);
-            finish();
+            finish(why);
             last.completeExceptionally(new EndorsementException("error sending: " + why));
         }
     }
@@ -225,10 +246,12 @@ public final class Conversation implements ChaincodeStream.Transaction {
         return last;
     }
 
-    private void finish() {
+    /** @param why what the requests that are still open are told */
+    private void finish(String why) {
         stream.finish(invocation.channelName(), invocation.proposal().transactionId());
+        unanswered.forEach(request -> turnAway(request, why));
+        unanswered.clear();
         state.close();
-        waiting.clear();
         stopTimer.run();
     }
 }
