@@ -54,7 +54,7 @@ final class Seeds {
         next = loop.schedule(PAUSE, this::look);
         if (discovery.alive().isEmpty() || pauses++ % PAUSES_IN_COMPANY == 0) {
             CompletableFuture<Void> unused =
-                    runtime.onServices(this::addresses).thenAccept(found -> loop.execute(() -> connect(found)));
+                    runtime.onControl(this::addresses).thenAccept(found -> loop.execute(() -> connect(found)));
         }
     }
 

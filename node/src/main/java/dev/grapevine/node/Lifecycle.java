@@ -59,7 +59,7 @@ final class Lifecycle {
         if (started.getAndSet(true)) {
             return CompletableFuture.failedFuture(new IllegalStateException("this peer was started already"));
         }
-        return CompletableFuture.runAsync(() -> build(takeFolder(), construction), resources.services());
+        return CompletableFuture.runAsync(() -> build(takeFolder(), construction), resources.control());
     }
 
     private FolderLock takeFolder() {
@@ -74,7 +74,7 @@ final class Lifecycle {
 
     private synchronized void build(FolderLock lock, Construction construction) {
         atEnd(lock::close);
-        CompletableFuture<Void> noMemory = resources.outOfMemory().thenAcceptAsync(this::giveUp, resources.services());
+        CompletableFuture<Void> noMemory = resources.outOfMemory().thenAcceptAsync(this::giveUp, resources.control());
         atEnd(() -> noMemory.cancel(false));
         foundation = undo.size();
         construct(construction);
@@ -82,7 +82,7 @@ final class Lifecycle {
 
     /** Takes down what was built, and builds it anew in the same folder. */
     CompletableFuture<Void> restart(Construction construction) {
-        return CompletableFuture.runAsync(() -> rebuild(construction), resources.services());
+        return CompletableFuture.runAsync(() -> rebuild(construction), resources.control());
     }
 
     private synchronized void rebuild(Construction construction) {
@@ -121,7 +121,7 @@ final class Lifecycle {
     }
 
     CompletableFuture<Void> stop() {
-        return CompletableFuture.runAsync(this::takeDown, resources.services());
+        return CompletableFuture.runAsync(this::takeDown, resources.control());
     }
 
     private synchronized void takeDown() {

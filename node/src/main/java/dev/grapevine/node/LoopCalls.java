@@ -30,6 +30,11 @@ public final class LoopCalls {
         return begin(result -> result.complete(task.get()));
     }
 
+    /** As {@link #call}, for a client: the future also fails, with a {@link TimeoutException}, if the loop is stuck. */
+    public <T> CompletableFuture<T> ask(Supplier<T> task) {
+        return call(task).orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     /**
      * Begins something on the loop that ends later. The future fails if the task throws, or the loop ends before.
      *
@@ -72,7 +77,7 @@ public final class LoopCalls {
     }
 
     /**
-     * Runs on the loop and waits for it.
+     * Runs on the loop and waits for it, which a thread of a pool must not do.
      *
      * @throws IllegalStateException on the loop itself, where waiting would never end, or if the loop does not answer
      */

@@ -6,7 +6,9 @@ import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.time.WorkerQueue;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,7 @@ public final class NodeResources implements AutoCloseable {
     private final NettyThreads network;
     private final ThreadPoolExecutor workers;
     private final ServiceThreads services;
+    private final ExecutorService control;
     private final ProcessMemory heap = new ProcessMemory(Runtime.getRuntime().maxMemory());
 
     private NodeResources(MemoryWatch memory, NettyThreads network, int workerThreads) {
@@ -46,6 +49,7 @@ public final class NodeResources implements AutoCloseable {
                 new ServiceThreads.Limits(Runtime.getRuntime().availableProcessors(), BRIEF_TASK, MAX_SERVICE_THREADS),
                 IDLE,
                 daemons("grapevine-service"));
+        this.control = Executors.newCachedThreadPool(daemons("grapevine-control"));
     }
 
     private ThreadFactory daemons(String name) {
@@ -97,9 +101,17 @@ public final class NodeResources implements AutoCloseable {
         return workers;
     }
 
-    /** Where clients are answered and ledgers opened; its tasks may wait for the disk. */
+    /** Where clients are answered. Its tasks may wait for the disk, but never for another task, a timer or a peer. */
     public ExecutorService services() {
         return services;
+    }
+
+    /**
+     * Gives each task a thread of its own, so that it may wait for anything. For rare operations that clients cannot multiply, such as starting a
+     * node or joining a channel.
+     */
+    public Executor control() {
+        return control;
     }
 
     /** Where a server's calls are served. */
@@ -126,6 +138,7 @@ public final class NodeResources implements AutoCloseable {
     public void close() {
         workers.shutdown();
         services.shutdown();
+        control.shutdown();
         network.close();
     }
 

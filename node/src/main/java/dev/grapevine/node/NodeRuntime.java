@@ -290,6 +290,11 @@ public final class NodeRuntime<P extends NodeParts> {
         return CompletableFuture.supplyAsync(task, resources.services());
     }
 
+    /** Runs on a thread of its own, which may wait for anything. */
+    public <T> CompletableFuture<T> onControl(Supplier<T> task) {
+        return CompletableFuture.supplyAsync(task, resources.control());
+    }
+
     /** @throws IllegalStateException if the node does not run */
     void watch(OwnCertificate certificate) {
         NodeWatch watch = running().checks().watch();

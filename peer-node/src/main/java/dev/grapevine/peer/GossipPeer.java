@@ -91,7 +91,8 @@ public final class GossipPeer extends GossipMember {
 
     /** Joins a channel by its genesis block. */
     public CompletableFuture<Verdict<ChannelId>> join(Block genesis) {
-        return runtime.onServices(() -> parts().channels().join(genesis));
+        return runtime.onServices(this::parts)
+                .thenCompose(parts -> parts.channels().join(genesis));
     }
 
     /**
@@ -108,7 +109,8 @@ public final class GossipPeer extends GossipMember {
 
     /** Leaves a channel; its ledger stays on disk. */
     public CompletableFuture<Verdict<ChannelId>> leave(ChannelId channel) {
-        return runtime.onServices(() -> parts().channels().leave(channel));
+        return runtime.onServices(this::parts)
+                .thenCompose(parts -> parts.channels().leave(channel));
     }
 
     /** The joined channels, by name. */

@@ -14,25 +14,31 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.discovery.Peer;
 import org.hyperledger.fabric.protos.gossip.Properties;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the services which peers gossip knows of. */
-record GossipedPeers(PeerNode node, LoopCalls loop) implements VisiblePeers {
+record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implements VisiblePeers {
 
     @Override
     public CompletableFuture<List<VisiblePeer>> all() {
-        return loop.call(() -> collect(peer -> true, Map.of()));
+        return ask(() -> collect(peer -> true, Map.of()));
     }
 
     @Override
     public CompletableFuture<List<VisiblePeer>> inChannel(ChannelId channel) {
-        return loop.call(() -> node.gossipChannel(channel)
+        return ask(() -> node.gossipChannel(channel)
                 .filter(joined -> !joined.hasLeft())
                 .map(this::members)
                 .orElse(List.of()));
+    }
+
+    private CompletableFuture<List<VisiblePeer>> ask(Supplier<List<VisiblePeer>> onLoop) {
+        return loop.ask(onLoop).thenApplyAsync(peers -> peers, services);
     }
 
     /** This peer is among them even while it is alone and has published nothing. */

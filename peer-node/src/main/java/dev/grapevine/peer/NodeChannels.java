@@ -1,5 +1,6 @@
 package dev.grapevine.peer;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
@@ -10,6 +11,7 @@ import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.node.LoopCalls;
+import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.JoinedChannel;
@@ -45,7 +47,7 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Joins, opens and leaves channels, one at a time. Waits for the disk and for the loop; not to be used on the loop. */
+/** Joins, opens and leaves channels, one at a time. That waits for the disk and for the loop, so it runs on control threads. */
 final class NodeChannels implements ChannelAdministration {
     private static final Logger log = LoggerFactory.getLogger(NodeChannels.class);
     /** Channels that are opened at once: most of the time goes to waiting for the disk. */
@@ -60,6 +62,10 @@ final class NodeChannels implements ChannelAdministration {
     private final Scheduler loop;
     private final LoopCalls calls;
     private final Executor services;
+    private final Executor control;
+    /** Runs joins and leaves in turn, so that a burst of them takes one thread. */
+    private final Executor changes;
+
     private final ServedChannels open;
     /** The channel that an administrator wanted to join last, if this node failed. */
     private volatile Map<ChannelId, String> unjoined = Map.of();
@@ -80,7 +86,7 @@ final class NodeChannels implements ChannelAdministration {
             PeerNode node,
             Scheduler loop,
             LoopCalls calls,
-            Executor services) {
+            NodeResources resources) {
         this.ledgers = ledgers;
         this.validation = validation;
         this.trust = trust;
@@ -89,7 +95,9 @@ final class NodeChannels implements ChannelAdministration {
         this.node = node;
         this.loop = loop;
         this.calls = calls;
-        this.services = services;
+        this.services = resources.services();
+        this.control = resources.control();
+        this.changes = MoreExecutors.newSequentialExecutor(control);
         this.open = new ServedChannels(options.node().storage());
     }
 
@@ -107,7 +115,7 @@ final class NodeChannels implements ChannelAdministration {
                         options.node().provider())
                 .copyChains());
         Queue<ChannelId> left = new ConcurrentLinkedQueue<>(ledgers.joined());
-        CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(() -> openEach(left), services))
+        CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(() -> openEach(left), control))
                         .limit(LANES)
                         .toArray(CompletableFuture[]::new))
                 .join();
@@ -122,7 +130,7 @@ final class NodeChannels implements ChannelAdministration {
     /** Tries again those that could not be opened: the disk or the file handles that they lacked may be there now. */
     void openMissing() {
         if (!open.unopened().isEmpty() && !opening.getAndSet(true)) {
-            services.execute(() -> {
+            changes.execute(() -> {
                 try {
                     openUnopened();
                 } finally {
@@ -148,7 +156,11 @@ final class NodeChannels implements ChannelAdministration {
     }
 
     @Override
-    public synchronized Verdict<ChannelId> join(Block configBlock) {
+    public CompletableFuture<Verdict<ChannelId>> join(Block configBlock) {
+        return CompletableFuture.supplyAsync(() -> joinNow(configBlock), changes);
+    }
+
+    private synchronized Verdict<ChannelId> joinNow(Block configBlock) {
         Optional<Rejection> busy = snapshots.obstacle();
         return busy.<Verdict<ChannelId>>map(Verdict::rejected)
                 .orElseGet(
@@ -269,7 +281,11 @@ final class NodeChannels implements ChannelAdministration {
     }
 
     @Override
-    public synchronized Verdict<ChannelId> leave(ChannelId channel) {
+    public CompletableFuture<Verdict<ChannelId>> leave(ChannelId channel) {
+        return CompletableFuture.supplyAsync(() -> leaveNow(channel), changes);
+    }
+
+    private synchronized Verdict<ChannelId> leaveNow(ChannelId channel) {
         boolean wanted = unjoined.containsKey(channel);
         if (wanted) {
             unjoined = Map.of();
@@ -297,20 +313,21 @@ final class NodeChannels implements ChannelAdministration {
     }
 
     @Override
-    public Optional<Leadership> leadership(ChannelId channel) {
+    public CompletableFuture<Optional<Leadership>> leadership(ChannelId channel) {
         MspId own = options.node().identity().mspId();
-        return calls.await(
+        return calls.ask(
                 () -> node.channel(channel).map(joined -> new Leadership(own, joined.leader(), joined.isLeader())));
     }
 
     @Override
-    public Optional<CatchUpProgress> catchUp(ChannelId channel) {
-        return calls.await(() -> node.channel(channel).flatMap(JoinedChannel::catchUp));
+    public CompletableFuture<Optional<CatchUpProgress>> catchUp(ChannelId channel) {
+        return calls.ask(() -> node.channel(channel).flatMap(JoinedChannel::catchUp));
     }
 
     @Override
-    public Optional<MissingPrivateData> missingPrivateData(ChannelId channel, boolean reconcile, int limit) {
-        return calls.await(() -> node.privateData(channel).map(exchange -> {
+    public CompletableFuture<Optional<MissingPrivateData>> missingPrivateData(
+            ChannelId channel, boolean reconcile, int limit) {
+        return calls.ask(() -> node.privateData(channel).map(exchange -> {
                     CompletableFuture<MissingPrivateData> listed = new CompletableFuture<>();
                     if (reconcile) {
                         exchange.reconcile();
@@ -324,7 +341,8 @@ final class NodeChannels implements ChannelAdministration {
                     });
                     return listed;
                 }))
-                .map(CompletableFuture::join);
+                .thenCompose(listed -> listed.map(missing -> missing.thenApply(Optional::of))
+                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
     }
 
     /** The reasons why channels do not run as they should. Takes some signature checks. */

@@ -67,15 +67,7 @@ final class PeerParts implements NodeParts {
         node = runtime.calls().await(() -> new PeerNode(ports(trust, transport), options.settings()));
         ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());
         channels = new NodeChannels(
-                ledgers,
-                validation(),
-                trust,
-                options,
-                access,
-                node,
-                runtime.loop(),
-                runtime.calls(),
-                resources.services());
+                ledgers, validation(), trust, options, access, node, runtime.loop(), runtime.calls(), resources);
         runtime.atEnd(channels::close);
         watch = new HealthWatch(runtime.loop(), node);
         PeerServices forClients = new PeerServices(

@@ -89,7 +89,7 @@ record PeerServices(
     List<ServerServiceDefinition> all(HostedChaincodes chaincodes, ByteString tlsCertificateHash) {
         ServiceSettings settings = options.services();
         ServedChannels channels = administration.open();
-        VisiblePeers peers = new GossipedPeers(node, runtime.calls());
+        VisiblePeers peers = new GossipedPeers(node, runtime.calls(), resources.services());
         boolean boundToTls =
                 options.node().tls().filter(NodeOptions.Tls::clientAuthRequired).isPresent();
 

@@ -9,27 +9,27 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.Block;
 
-/** What administrators may have a peer do with its channels, and what only the peer's loop knows of them. */
+/** What administrators may have a peer do with its channels, and what only the peer's loop knows of them. Futures may complete on the loop. */
 public interface ChannelAdministration {
     /** The reason given for a channel that cannot be left because this peer is not in it. */
     String NOT_JOINED = "not-joined";
 
-    /** The leader of this peer's organisation in a channel; waits for the node's loop. Empty if the channel is not joined. */
-    Optional<Leadership> leadership(ChannelId channel);
+    /** The leader of this peer's organisation in a channel. Empty if the channel is not joined. */
+    CompletableFuture<Optional<Leadership>> leadership(ChannelId channel);
 
-    /** How far catching up has come in a channel; waits for the node's loop. Empty unless this peer is far behind the others. */
-    Optional<CatchUpProgress> catchUp(ChannelId channel);
+    /** How far catching up has come in a channel. Empty unless this peer is far behind the others. */
+    CompletableFuture<Optional<CatchUpProgress>> catchUp(ChannelId channel);
 
     /**
-     * The private data that a channel lacks; waits for the node's loop and the disk. Empty if private data is switched off.
+     * The private data that a channel lacks. Empty if private data is switched off.
      *
      * @param reconcile whether to ask other peers for all of it again now
      * @param limit most sets that are listed one by one
      */
-    Optional<MissingPrivateData> missingPrivateData(ChannelId channel, boolean reconcile, int limit);
+    CompletableFuture<Optional<MissingPrivateData>> missingPrivateData(ChannelId channel, boolean reconcile, int limit);
 
-    /** Joins a channel by its configuration block; waits until the channel is open or refused. */
-    Verdict<ChannelId> join(Block configBlock);
+    /** Joins a channel by its configuration block; done when the channel is open or refused. */
+    CompletableFuture<Verdict<ChannelId>> join(Block configBlock);
 
     /**
      * Joins a channel with a snapshot of its ledger, one channel at a time.
@@ -43,5 +43,5 @@ public interface ChannelAdministration {
     Optional<Path> joiningWith();
 
     /** Leaves a channel, also a channel that could not be opened; its ledger stays on disk. */
-    Verdict<ChannelId> leave(ChannelId channel);
+    CompletableFuture<Verdict<ChannelId>> leave(ChannelId channel);
 }

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
@@ -110,6 +111,11 @@ public final class RecordedLedger implements AutoCloseable {
         check.run();
         settled.orTimeout(60, TimeUnit.SECONDS).join();
         unsubscribe.run();
+    }
+
+    /** The two threads on which the ledger is read. */
+    public Executor serviceThreads() {
+        return executor;
     }
 
     /** Puts the same configuration in force under a later sequence. */

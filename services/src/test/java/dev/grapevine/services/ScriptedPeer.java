@@ -88,13 +88,14 @@ public final class ScriptedPeer implements ChannelAdministration, AccessControl,
     }
 
     @Override
-    public Optional<Leadership> leadership(ChannelId channel) {
-        return Optional.of(new Leadership(new MspId("Org1MSP"), Optional.of(LEADER), false));
+    public CompletableFuture<Optional<Leadership>> leadership(ChannelId channel) {
+        return CompletableFuture.completedFuture(
+                Optional.of(new Leadership(new MspId("Org1MSP"), Optional.of(LEADER), false)));
     }
 
     @Override
-    public Optional<CatchUpProgress> catchUp(ChannelId channel) {
-        return catchUp;
+    public CompletableFuture<Optional<CatchUpProgress>> catchUp(ChannelId channel) {
+        return CompletableFuture.completedFuture(catchUp);
     }
 
     @Override
@@ -106,8 +107,9 @@ public final class ScriptedPeer implements ChannelAdministration, AccessControl,
     }
 
     @Override
-    public Optional<MissingPrivateData> missingPrivateData(ChannelId id, boolean reconcile, int limit) {
-        return Optional.empty();
+    public CompletableFuture<Optional<MissingPrivateData>> missingPrivateData(
+            ChannelId id, boolean reconcile, int limit) {
+        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     @Override
@@ -116,16 +118,20 @@ public final class ScriptedPeer implements ChannelAdministration, AccessControl,
     }
 
     @Override
-    public Verdict<ChannelId> join(Block configBlock) {
+    public CompletableFuture<Verdict<ChannelId>> join(Block configBlock) {
         String name = "joined-" + configBlock.getHeader().getNumber();
-        return joined.add(name)
-                ? Verdict.accepted(new ChannelId(name))
-                : Verdict.rejected("joined-already", "ledger [" + name + "] already exists");
+        return CompletableFuture.completedFuture(
+                joined.add(name)
+                        ? Verdict.accepted(new ChannelId(name))
+                        : Verdict.rejected("joined-already", "ledger [" + name + "] already exists"));
     }
 
     @Override
-    public Verdict<ChannelId> leave(ChannelId channel) {
-        return joined.remove(channel.name()) ? Verdict.accepted(channel) : Verdict.rejected(NOT_JOINED, channel.name());
+    public CompletableFuture<Verdict<ChannelId>> leave(ChannelId channel) {
+        return CompletableFuture.completedFuture(
+                joined.remove(channel.name())
+                        ? Verdict.accepted(channel)
+                        : Verdict.rejected(NOT_JOINED, channel.name()));
     }
 
     @Override

@@ -29,7 +29,7 @@ final class DoctorPage implements Page {
             examination = CompletableFuture.runAsync(
                     () -> last = Reply.json(
                             200, Json.line(DoctorCommand.json(DoctorCommand.examine(configuration, resources)))),
-                    resources.services());
+                    resources.control());
         }
         return last;
     }

@@ -5,11 +5,12 @@ import dev.grapevine.data.lease.Holder;
 import dev.grapevine.data.lease.Lease;
 import dev.grapevine.data.lease.Lease.Terms;
 import dev.grapevine.data.lease.Leasing;
+import dev.grapevine.node.Member;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscriptions;
 import dev.grapevine.node.data.Leases;
 import dev.grapevine.node.data.SharedData;
-import dev.grapevine.proto.PkiId;
+import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.admin.LeaseClaim;
 import dev.grapevine.proto.admin.LeaseUse;
 import dev.grapevine.proto.admin.MemberWord;
@@ -17,8 +18,9 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
-/** Leases for administrators. Waits for the node's loop. */
+/** Leases for administrators. */
 record LeaseCalls(NodeRuntime<?> runtime) {
     /** How soon a caller is told that its lease is lost: before another peer can have the lease. */
     private static final Duration LOOK = Duration.ofMillis(50);
@@ -27,10 +29,11 @@ record LeaseCalls(NodeRuntime<?> runtime) {
 
     void use(LeaseUse wanted, ServerCallStreamObserver<MemberWord> client) {
         switch (wanted.getAction()) {
-            case SHOW -> {
-                holder(wanted).map(this::word).ifPresent(word -> client.onNext(word.build()));
-                client.onCompleted();
-            }
+            case SHOW ->
+                LaterResponses.after(client, holder(wanted), holder -> {
+                    holder.ifPresent(word -> client.onNext(word.build()));
+                    client.onCompleted();
+                });
             case TAKE, HOLD -> take(wanted, client);
             case RELEASE -> release(wanted, client);
             default -> throw new IllegalArgumentException("it says nothing that this node understands");
@@ -41,43 +44,58 @@ record LeaseCalls(NodeRuntime<?> runtime) {
         return new SharedData(runtime, new Subscriptions<>(runtime), Scope.EVERYBODY).leases(wanted.getVotersList());
     }
 
-    private Optional<Holder> holder(LeaseUse wanted) {
-        return leases(wanted).holder(wanted.getName()).join();
+    private CompletableFuture<Optional<MemberWord.Builder>> holder(LeaseUse wanted) {
+        return leases(wanted)
+                .holder(wanted.getName())
+                .thenCompose(holder -> runtime.ask(parts -> holder.map(found -> word(parts.member(), found))));
     }
 
-    private MemberWord.Builder word(Holder holder) {
-        String name =
-                runtime.ask(parts -> parts.member().names().of(holder.peer())).join();
-        return MemberWord.newBuilder().setMember(name).setToken(holder.token());
+    private static MemberWord.Builder word(Member member, Holder holder) {
+        return MemberWord.newBuilder()
+                .setMember(member.names().of(holder.peer()))
+                .setToken(holder.token());
     }
 
     private void take(LeaseUse wanted, ServerCallStreamObserver<MemberWord> client) {
-        Lease lease = wanted.getClaim().getToken() == 0
-                ? leases(wanted)
-                        .take(wanted.getName(), Duration.ofMillis(wanted.getDuration()))
-                        .join()
+        CompletableFuture<Lease> taken = wanted.getClaim().getToken() == 0
+                ? leases(wanted).take(wanted.getName(), Duration.ofMillis(wanted.getDuration()))
                 : resume(wanted);
-        if (!lease.holds()) {
-            client.onNext(holder(wanted)
-                    .map(holder -> word(holder).setFault("has it"))
-                    .orElseGet(() -> MemberWord.newBuilder()
-                            .setFault(wanted.getClaim().getToken() == 0 ? "nobody has got it; try again" : LOST))
-                    .build());
-            client.onCompleted();
-            return;
+        if (wanted.getAction() == LeaseUse.Action.HOLD) {
+            // gRPC takes a handler only before the call's method returns, when the lease is not here yet.
+            client.setOnCancelHandler(() -> {
+                CompletableFuture<Void> unused = taken.thenAccept(wanted.hasClaim() ? Lease::leave : Lease::close);
+            });
         }
-        PkiId self =
-                runtime.ask(parts -> parts.member().discovery().self().pkiId()).join();
-        MemberWord.Builder granted = word(new Holder(self, lease.token()));
+        LaterResponses.after(client, taken, lease -> {
+            if (lease.holds()) {
+                LaterResponses.after(
+                        client,
+                        runtime.ask(parts -> word(
+                                parts.member(),
+                                new Holder(parts.member().discovery().self().pkiId(), lease.token()))),
+                        granted -> grant(wanted, lease, granted, client));
+            } else {
+                LaterResponses.send(client, holder(wanted).thenApply(holder -> refusal(wanted, holder)));
+            }
+        });
+    }
+
+    private static MemberWord refusal(LeaseUse wanted, Optional<MemberWord.Builder> holder) {
+        return holder.map(word -> word.setFault("has it"))
+                .orElseGet(() -> MemberWord.newBuilder()
+                        .setFault(wanted.getClaim().getToken() == 0 ? "nobody has got it; try again" : LOST))
+                .build();
+    }
+
+    private void grant(
+            LeaseUse wanted, Lease lease, MemberWord.Builder granted, ServerCallStreamObserver<MemberWord> client) {
         if (wanted.getAction() == LeaseUse.Action.TAKE) {
             client.onNext(granted.build());
             client.onCompleted();
         } else if (wanted.hasClaim()) {
             lease.lend();
-            client.setOnCancelHandler(lease::leave);
             new Loan(runtime, lease, granted, client).look();
         } else {
-            client.setOnCancelHandler(lease::close);
             client.onNext(granted.build());
             watch(lease, client);
         }
@@ -88,13 +106,12 @@ record LeaseCalls(NodeRuntime<?> runtime) {
                 Scope.EVERYBODY, wanted.getName(), Duration.ofMillis(wanted.getDuration()), wanted.getVotersList());
     }
 
-    private Lease resume(LeaseUse wanted) {
+    private CompletableFuture<Lease> resume(LeaseUse wanted) {
         LeaseClaim claim = wanted.getClaim();
         return runtime.<Lease>begin((parts, done) -> parts.member()
-                        .data()
-                        .leases()
-                        .resume(terms(wanted), claim.getNumber(), claim.getToken(), done::complete))
-                .join();
+                .data()
+                .leases()
+                .resume(terms(wanted), claim.getNumber(), claim.getToken(), done::complete));
     }
 
     private void watch(Lease lease, ServerCallStreamObserver<MemberWord> client) {
@@ -154,21 +171,22 @@ record LeaseCalls(NodeRuntime<?> runtime) {
 
     private void release(LeaseUse wanted, ServerCallStreamObserver<MemberWord> client) {
         LeaseClaim claim = wanted.getClaim();
-        boolean released = runtime.ask(parts -> {
-                    Leasing leases = parts.member().data().leases();
-                    if (wanted.hasClaim()) {
-                        leases.release(terms(wanted), claim.getNumber(), claim.getToken());
-                        return true;
-                    }
-                    return leases.release(Scope.EVERYBODY, wanted.getName());
-                })
-                .join();
-        if (released) {
-            client.onCompleted();
-        } else {
-            client.onError(Status.NOT_FOUND
-                    .withDescription("this node does not have the lease '" + wanted.getName() + "'")
-                    .asException());
-        }
+        CompletableFuture<Boolean> released = runtime.ask(parts -> {
+            Leasing leases = parts.member().data().leases();
+            if (wanted.hasClaim()) {
+                leases.release(terms(wanted), claim.getNumber(), claim.getToken());
+                return true;
+            }
+            return leases.release(Scope.EVERYBODY, wanted.getName());
+        });
+        LaterResponses.after(client, released, wasHeld -> {
+            if (wasHeld) {
+                client.onCompleted();
+            } else {
+                client.onError(Status.NOT_FOUND
+                        .withDescription("this node does not have the lease '" + wanted.getName() + "'")
+                        .asException());
+            }
+        });
     }
 }

@@ -6,6 +6,7 @@ import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.server.ClientCertificates;
+import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.AdminGrpc;
@@ -22,7 +23,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -45,7 +46,7 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
      * @param members tells of members and to them
      */
     public record Uses(
-            Function<SharedMapUse, Map<String, ByteString>> maps,
+            Function<SharedMapUse, CompletableFuture<Map<String, ByteString>>> maps,
             BiConsumer<MemberUse, StreamObserver<MemberWord>> members) {
         /** Those of a running node. */
         public static Uses of(NodeRuntime<?> runtime, Roster roster) {
@@ -118,12 +119,15 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
     @Override
     public final void useSharedMap(SignedAdminRequest signed, StreamObserver<SharedValues> client) {
         admit(signed, AdminRequest::hasSharedMapUse, "for a shared map", client)
-                .ifPresent(request -> attempt(client, () -> {
-                    client.onNext(SharedValues.newBuilder()
-                            .putAllValues(uses.maps().apply(request.getSharedMapUse()))
-                            .build());
-                    client.onCompleted();
-                }));
+                .ifPresent(request -> attempt(
+                        client,
+                        () -> LaterResponses.send(
+                                client,
+                                uses.maps()
+                                        .apply(request.getSharedMapUse())
+                                        .thenApply(values -> SharedValues.newBuilder()
+                                                .putAllValues(values)
+                                                .build()))));
     }
 
     @Override
@@ -135,10 +139,8 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
     private static void attempt(StreamObserver<?> client, Runnable use) {
         try {
             use.run();
-        } catch (IllegalArgumentException | CompletionException e) {
-            Throwable why = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
-            Status status = why instanceof IllegalArgumentException ? Status.INVALID_ARGUMENT : Status.UNAVAILABLE;
-            refuse(client, status, String.valueOf(why.getMessage()));
+        } catch (IllegalArgumentException e) {
+            refuse(client, Status.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         }
     }
 

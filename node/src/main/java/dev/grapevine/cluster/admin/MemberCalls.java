@@ -10,6 +10,7 @@ import dev.grapevine.node.Subscriptions;
 import dev.grapevine.node.data.SharedData;
 import dev.grapevine.node.data.SharedEvents;
 import dev.grapevine.node.message.Messages;
+import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.MemberEvent;
 import dev.grapevine.proto.admin.MemberQuestion;
@@ -22,9 +23,10 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Lists members for administrators, and asks and tells them things. Waits for the node's loop. */
+/** Lists members for administrators, and asks and tells them things. */
 record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
     void use(MemberUse wanted, StreamObserver<MemberWord> client) {
         if (wanted.hasWatch()) {
@@ -35,19 +37,20 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
             new LeaseCalls(runtime).use(wanted.getLease(), (ServerCallStreamObserver<MemberWord>) client);
             return;
         }
-        List<MemberWord> words = switch (wanted.getUseCase()) {
+        CompletableFuture<List<MemberWord>> words = switch (wanted.getUseCase()) {
             case LIST ->
                 runtime.ask(parts -> Stream.concat(Stream.of(roster.self()), roster.others().stream())
-                                .map(MemberCalls::word)
-                                .map(MemberWord.Builder::build)
-                                .toList())
-                        .join();
+                        .map(MemberCalls::word)
+                        .map(MemberWord.Builder::build)
+                        .toList());
             case ASK -> ask(wanted.getAsk());
             case PUBLISH -> publish(wanted.getPublish());
             default -> throw new IllegalArgumentException("it says nothing that this node understands");
         };
-        words.forEach(client::onNext);
-        client.onCompleted();
+        LaterResponses.after(client, words, all -> {
+            all.forEach(client::onNext);
+            client.onCompleted();
+        });
     }
 
     private static MemberWord.Builder word(ClusterMember member) {
@@ -57,22 +60,20 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
                 .putAllProperties(member.properties());
     }
 
-    private List<MemberWord> ask(MemberQuestion question) {
+    private CompletableFuture<List<MemberWord>> ask(MemberQuestion question) {
         ProgramMessage message = Messages.message(question.getTopic(), question.getValue());
         return runtime.<List<MemberWord>>begin((parts, answers) -> {
-                    List<ClusterMember> others = roster.others();
-                    parts.member()
-                            .messages()
-                            .ask(
-                                    others.stream().map(ClusterMember::id).toList(),
-                                    message,
-                                    Duration.ofMillis(question.getTimeout()),
-                                    said -> answers.complete(others.stream()
-                                            .map(member ->
-                                                    answer(member, Objects.requireNonNull(said.get(member.id()))))
-                                            .toList()));
-                })
-                .join();
+            List<ClusterMember> others = roster.others();
+            parts.member()
+                    .messages()
+                    .ask(
+                            others.stream().map(ClusterMember::id).toList(),
+                            message,
+                            Duration.ofMillis(question.getTimeout()),
+                            said -> answers.complete(others.stream()
+                                    .map(member -> answer(member, Objects.requireNonNull(said.get(member.id()))))
+                                    .toList()));
+        });
     }
 
     private static MemberWord answer(ClusterMember member, Verdict<ByteString> said) {
@@ -86,11 +87,10 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
         return new SharedData(runtime, new Subscriptions<>(runtime), Scope.EVERYBODY).events(name);
     }
 
-    private List<MemberWord> publish(MemberEvent event) {
-        events(event.getName())
+    private CompletableFuture<List<MemberWord>> publish(MemberEvent event) {
+        return events(event.getName())
                 .publish(event.getValue(), Duration.ofMillis(event.getTimeToLive()))
-                .join();
-        return List.of();
+                .thenApply(published -> List.of());
     }
 
     private void watch(String name, ServerCallStreamObserver<MemberWord> client) {

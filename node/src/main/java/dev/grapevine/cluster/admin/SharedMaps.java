@@ -11,20 +11,23 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Shared maps for administrators. Waits for the node's loop. */
+/** Shared maps for administrators. */
 record SharedMaps(NodeRuntime<?> runtime) {
     /**
      * Changes a map if that is asked for, and returns what the wanted keys have then.
      *
-     * @throws IllegalArgumentException if the node has no such map, or a limit forbids the change, saying why
+     * <p>An {@link IllegalArgumentException}, thrown or in the future, says that the node has no such map or that a limit forbids the change.
      */
-    Map<String, ByteString> use(SharedMapUse wanted) {
+    CompletableFuture<Map<String, ByteString>> use(SharedMapUse wanted) {
         if (wanted.getMap().isEmpty() || (!wanted.hasKey() && (wanted.hasValue() || wanted.getRemove()))) {
             throw new IllegalArgumentException("a map needs a name, and a change a key");
         }
         SharedMap map = new SharedData(runtime, new Subscriptions<>(runtime), new Scope(wanted.getScope()))
                 .map(wanted.getMap());
-        change(map, wanted).join();
+        return change(map, wanted).thenCompose(changed -> runtime.onServices(() -> values(map, wanted)));
+    }
+
+    private static Map<String, ByteString> values(SharedMap map, SharedMapUse wanted) {
         return wanted.hasKey()
                 ? map.get(wanted.getKey())
                         .map(value -> Map.of(wanted.getKey(), value))

@@ -132,7 +132,7 @@ public final class Doctor {
     }
 
     private CompletableFuture<Contact> call(String address) {
-        return CompletableFuture.supplyAsync(() -> caller.call(address), resources.services());
+        return CompletableFuture.supplyAsync(() -> caller.call(address), resources.control());
     }
 
     /** How a program on this machine calls an address that a peer listens at. */

@@ -94,7 +94,7 @@ public final class NetworkPage implements Page {
 
     @Override
     public Reply answer(String method, byte[] body) {
-        CompletableFuture<List<FailedCheck>> failures = health.run();
+        CompletableFuture<List<FailedCheck>> failures = health.run().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
         NetworkView view =
                 network.get().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
         JsonObject page = json -> {
@@ -191,7 +191,9 @@ public final class NetworkPage implements Page {
         for (long number = height - 1; number >= Math.max(0, height - BLOCKS); number--) {
             String text = before.get(number);
             if (text == null) {
-                Optional<CommittedBlock> block = ledger.block(number).join();
+                Optional<CommittedBlock> block = ledger.block(number)
+                        .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        .join();
                 if (block.isEmpty()) {
                     break;
                 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cluster.admin.AdminGate;
 import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
@@ -28,6 +29,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -109,25 +111,27 @@ public final class AdminService extends MemberAdmin {
                         return;
                     }
                     int limit = (int) Math.min(Integer.toUnsignedLong(use.getLimit()), MAX_LISTED_SETS);
-                    administration
-                            .missingPrivateData(channel.get().id(), use.getReconcile(), limit)
-                            .ifPresentOrElse(
-                                    missing -> {
-                                        client.onNext(missing);
-                                        client.onCompleted();
-                                    },
-                                    () -> refuse(
-                                            client,
-                                            Status.FAILED_PRECONDITION,
-                                            "private data is switched off here: peer.gossip.pvtData.enabled is false"));
+                    LaterResponses.send(
+                            client,
+                            administration
+                                    .missingPrivateData(channel.get().id(), use.getReconcile(), limit)
+                                    .thenApply(missing -> missing.orElseThrow(() -> Status.FAILED_PRECONDITION
+                                            .withDescription(
+                                                    "private data is switched off here: peer.gossip.pvtData.enabled is false")
+                                            .asRuntimeException())));
                 });
     }
 
     private void leave(String name, StreamObserver<AdminResponse> client) {
         // Not looked up among the served channels, since a channel that cannot be opened can be left.
-        Verdict<ChannelId> left = ChannelId.isLegal(name)
-                ? administration.leave(new ChannelId(name))
-                : Verdict.rejected(ChannelAdministration.NOT_JOINED, name);
+        if (ChannelId.isLegal(name)) {
+            LaterResponses.after(client, administration.leave(new ChannelId(name)), left -> tell(name, left, client));
+        } else {
+            refuse(client, Status.NOT_FOUND, notHere(name));
+        }
+    }
+
+    private static void tell(String name, Verdict<ChannelId> left, StreamObserver<AdminResponse> client) {
         if (left.isAccepted()) {
             client.onNext(AdminResponse.getDefaultInstance());
             client.onCompleted();
@@ -156,19 +160,32 @@ public final class AdminService extends MemberAdmin {
                         new SignedData(admitted.value().getCreator(), signed.getPayload(), signed.getSignature()))
                 .isEmpty();
         channels.find(name)
-                .flatMap(channel -> administration
-                        .leadership(channel.id())
-                        .map(leadership -> status(channel, leadership, administration.catchUp(channel.id()))
-                                .addAllChaincodes(ours ? chaincodes.apply(channel.id()) : List.of())
-                                .setSeesCaller(
-                                        sees(channel.id(), admitted.value().getCreator()))
-                                .build()))
                 .ifPresentOrElse(
-                        status -> {
-                            client.onNext(status);
-                            client.onCompleted();
-                        },
+                        channel -> LaterResponses.send(
+                                client, status(channel, admitted.value().getCreator(), ours)),
                         () -> refuse(client, Status.NOT_FOUND, notHere(name)));
+    }
+
+    /** @param ours whether the caller is of this peer's organisation */
+    private CompletableFuture<ChannelStatusResponse> status(ServedChannel channel, ByteString caller, boolean ours) {
+        ChannelId id = channel.id();
+        return administration
+                .leadership(id)
+                .thenCompose(leadership -> administration
+                        .catchUp(id)
+                        .thenCompose(catchUp -> peers.inChannel(id)
+                                .thenApply(visible -> status(
+                                                channel,
+                                                leadership.orElseThrow(() -> Status.NOT_FOUND
+                                                        .withDescription(notHere(id.name()))
+                                                        .asRuntimeException()),
+                                                catchUp)
+                                        .addAllChaincodes(ours ? chaincodes.apply(id) : List.of())
+                                        .setSeesCaller(visible.stream()
+                                                .anyMatch(peer -> peer.signed()
+                                                        .getIdentity()
+                                                        .equals(caller)))
+                                        .build())));
     }
 
     /** Which channels we are in is told to our own members only. */
@@ -176,11 +193,6 @@ public final class AdminService extends MemberAdmin {
         return channels.find(request.getChannelStatus().getChannel())
                 .map(channel -> channel.authorise(ServedChannel.BLOCK_EVENTS, caller))
                 .orElseGet(() -> access.checkLocal(AccessControl.LocalRole.MEMBER, caller));
-    }
-
-    private boolean sees(ChannelId channel, ByteString identity) {
-        return VisiblePeers.await(peers.inChannel(channel)).stream()
-                .anyMatch(peer -> peer.signed().getIdentity().equals(identity));
     }
 
     private static ChannelStatusResponse.Builder status(

@@ -1,10 +1,12 @@
 package dev.grapevine.services.discovery;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.BoundedParser;
-import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
@@ -16,7 +18,7 @@ import dev.grapevine.services.plan.EndorsementPlanner;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQuery;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQueryResult;
@@ -84,12 +86,11 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
         }
         SignedData caller = new SignedData(
                 request.getAuthentication().getClientIdentity(), signed.getPayload(), signed.getSignature());
-        Response.Builder response = Response.newBuilder();
+        CompletableFuture<Response.Builder> response = completedFuture(Response.newBuilder());
         for (Query query : request.getQueriesList()) {
-            response.addResults(answer(query, caller));
+            response = response.thenCombine(answer(query, caller), Response.Builder::addResults);
         }
-        client.onNext(response.build());
-        client.onCompleted();
+        LaterResponses.send(client, response.thenApply(Response.Builder::build));
     }
 
     private static void refuse(StreamObserver<Response> client, String why) {
@@ -118,42 +119,47 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
                 : "client claimed TLS hash doesn't match computed TLS hash from gRPC stream";
     }
 
-    private QueryResult answer(Query query, SignedData caller) {
+    private CompletableFuture<QueryResult> answer(Query query, SignedData caller) {
         if (query.getChannel().isEmpty()) {
-            return access.checkLocal(localRole, caller).isPresent() ? error("access denied") : answerLocal(query);
+            return access.checkLocal(localRole, caller).isPresent()
+                    ? completedFuture(error("access denied"))
+                    : answerLocal(query);
         }
-        Optional<ServedChannel> channel = channels.find(query.getChannel());
-        if (channel.isEmpty()) {
-            return error("access denied");
-        }
-        Optional<Rejection> refusal = access.checkChannel(channel.get().id(), "discovery", caller);
-        return refusal.isPresent() ? error("access denied") : answerChannel(query, channel.get());
+        return channels.find(query.getChannel())
+                .filter(channel ->
+                        access.checkChannel(channel.id(), "discovery", caller).isEmpty())
+                .map(channel -> answerChannel(query, channel))
+                .orElseGet(() -> completedFuture(error("access denied")));
     }
 
-    private QueryResult answerLocal(Query query) {
+    private CompletableFuture<QueryResult> answerLocal(Query query) {
         return query.getQueryCase() == Query.QueryCase.LOCAL_PEERS
-                ? QueryResult.newBuilder()
-                        .setMembers(VisiblePeer.byOrganisation(VisiblePeers.await(peers.all())))
-                        .build()
-                : error("unknown or missing request type");
+                ? peers.all()
+                        .thenApply(all -> QueryResult.newBuilder()
+                                .setMembers(VisiblePeer.byOrganisation(all))
+                                .build())
+                : completedFuture(error("unknown or missing request type"));
     }
 
-    private QueryResult answerChannel(Query query, ServedChannel channel) {
+    private CompletableFuture<QueryResult> answerChannel(Query query, ServedChannel channel) {
         return switch (query.getQueryCase()) {
             case CONFIG_QUERY ->
-                QueryResult.newBuilder()
+                completedFuture(QueryResult.newBuilder()
                         .setConfigResult(DiscoveryConfiguration.of(channel.config()))
-                        .build();
-            case PEER_QUERY -> members(query.getPeerQuery().getFilter(), channel);
-            case CC_QUERY -> endorsers(query.getCcQuery(), channel);
-            default -> error("unknown or missing request type");
+                        .build());
+            case PEER_QUERY ->
+                peers.inChannel(channel.id())
+                        .thenApply(visible -> members(query.getPeerQuery().getFilter(), channel, visible));
+            case CC_QUERY ->
+                peers.inChannel(channel.id()).thenApply(visible -> endorsers(query.getCcQuery(), channel, visible));
+            default -> completedFuture(error("unknown or missing request type"));
         };
     }
 
-    private QueryResult members(ChaincodeInterest filter, ServedChannel channel) {
+    private static QueryResult members(ChaincodeInterest filter, ServedChannel channel, List<VisiblePeer> visible) {
         Verdict<List<VisiblePeer>> members = filter.getChaincodesCount() == 0
-                ? Verdict.accepted(VisiblePeers.await(peers.inChannel(channel.id())))
-                : planner(channel, filter).map(EndorsementPlanner::endorsers);
+                ? Verdict.accepted(visible)
+                : planner(channel, visible, filter).map(EndorsementPlanner::endorsers);
         return members.isAccepted()
                 ? QueryResult.newBuilder()
                         .setMembers(VisiblePeer.byOrganisation(members.value()))
@@ -161,14 +167,14 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
                 : error(members.rejection().detail());
     }
 
-    private QueryResult endorsers(ChaincodeQuery query, ServedChannel channel) {
+    private static QueryResult endorsers(ChaincodeQuery query, ServedChannel channel, List<VisiblePeer> visible) {
         String defect = defect(query);
         if (!defect.isEmpty()) {
             return error(defect);
         }
         ChaincodeQueryResult.Builder result = ChaincodeQueryResult.newBuilder();
         for (ChaincodeInterest interest : query.getInterestsList()) {
-            Verdict<EndorsementPlan> plan = planner(channel, interest).then(EndorsementPlanner::plan);
+            Verdict<EndorsementPlan> plan = planner(channel, visible, interest).then(EndorsementPlanner::plan);
             if (!plan.isAccepted()) {
                 return error("failed constructing descriptor for " + describe(interest) + ": "
                         + plan.rejection().detail());
@@ -179,8 +185,9 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
     }
 
     /** Clients dial endorsers themselves, so a peer without an external endpoint is of no use to them. */
-    private Verdict<EndorsementPlanner> planner(ServedChannel channel, ChaincodeInterest interest) {
-        List<VisiblePeer> reachable = VisiblePeers.await(peers.inChannel(channel.id())).stream()
+    private static Verdict<EndorsementPlanner> planner(
+            ServedChannel channel, List<VisiblePeer> visible, ChaincodeInterest interest) {
+        List<VisiblePeer> reachable = visible.stream()
                 .filter(peer -> peer.member().hasExternalEndpoint())
                 .toList();
         return EndorsementPlanner.of(channel, reachable, interest);

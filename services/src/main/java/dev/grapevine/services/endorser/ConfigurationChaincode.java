@@ -2,13 +2,13 @@ package dev.grapevine.services.endorser;
 
 import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static dev.grapevine.services.endorser.SystemChaincode.success;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.ChannelAdministration;
@@ -16,6 +16,7 @@ import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,76 +35,77 @@ record ConfigurationChaincode(ServedChannels channels, ChannelAdministration adm
     private static final long PATIENCE_SECONDS = 10;
 
     @Override
-    public Response invoke(UnpackedProposal proposal) {
+    public CompletableFuture<Response> invoke(UnpackedProposal proposal) {
         return switch (proposal.function()) {
-            case "JoinChain" -> withArgument(proposal, block -> join(proposal, block));
-            case "JoinChainBySnapshot" -> withArgument(proposal, folder -> joinWith(proposal, folder.toStringUtf8()));
-            case "JoinBySnapshotStatus" -> joining(proposal);
-            case "GetChannels" -> list(proposal);
+            case "JoinChain" -> withArgument(proposal, block -> forAdministrators(proposal, () -> join(block)));
+            case "JoinChainBySnapshot" ->
+                withArgument(proposal, folder -> forAdministrators(proposal, () -> joinWith(folder.toStringUtf8())));
+            case "JoinBySnapshotStatus" -> forAdministrators(proposal, () -> completedFuture(joining()));
+            case "GetChannels" -> completedFuture(list(proposal));
             case "GetConfigBlock" ->
-                withArgument(proposal, name -> ofChannel(proposal, name, ConfigurationChaincode::configBlock));
+                withArgument(
+                        proposal,
+                        name -> completedFuture(ofChannel(proposal, name, ConfigurationChaincode::configBlock)));
             case "GetChannelConfig" ->
                 withArgument(
                         proposal,
-                        name -> ofChannel(
+                        name -> completedFuture(ofChannel(
                                 proposal,
                                 name,
-                                channel -> success(channel.config().message().toByteString())));
-            default -> error("Requested function " + proposal.function() + " not found.");
+                                channel -> success(channel.config().message().toByteString()))));
+            default -> completedFuture(error("Requested function " + proposal.function() + " not found."));
         };
     }
 
-    private static Response withArgument(UnpackedProposal proposal, Function<ByteString, Response> function) {
+    private static CompletableFuture<Response> withArgument(
+            UnpackedProposal proposal, Function<ByteString, CompletableFuture<Response>> function) {
         int count = proposal.arguments().size();
         return count < 2
-                ? error("Incorrect number of arguments, " + count)
+                ? completedFuture(error("Incorrect number of arguments, " + count))
                 : function.apply(proposal.arguments().get(1));
     }
 
-    private Response join(UnpackedProposal proposal, ByteString bytes) {
-        return forAdministrators(proposal, () -> {
-            try {
-                Verdict<ChannelId> joined = administration.join(Block.parseFrom(bytes));
-                return joined.isAccepted()
-                        ? success(ByteString.EMPTY)
-                        : error("\"JoinChain\" failed: " + joined.rejection().detail());
-            } catch (InvalidProtocolBufferException e) {
-                return error("Failed to reconstruct the genesis block, " + e.getMessage());
-            }
-        });
+    private CompletableFuture<Response> join(ByteString block) {
+        try {
+            return administration
+                    .join(Block.parseFrom(block))
+                    .thenApply(joined -> joined.isAccepted()
+                            ? success(ByteString.EMPTY)
+                            : error("\"JoinChain\" failed: "
+                                    + joined.rejection().detail()));
+        } catch (InvalidProtocolBufferException e) {
+            return completedFuture(error("Failed to reconstruct the genesis block, " + e.getMessage()));
+        }
     }
 
-    private Response forAdministrators(UnpackedProposal proposal, Supplier<Response> function) {
+    private CompletableFuture<Response> forAdministrators(
+            UnpackedProposal proposal, Supplier<CompletableFuture<Response>> function) {
         return access.checkLocal(LocalRole.ADMIN, proposal.creator())
-                .map(refusal -> error("access denied for [" + proposal.function() + "]: [" + refusal.detail() + "]"))
+                .map(refusal -> completedFuture(
+                        error("access denied for [" + proposal.function() + "]: [" + refusal.detail() + "]")))
                 .orElseGet(function);
     }
 
     /** Joins with a snapshot. Joining goes on when the caller has waited long enough; JoinBySnapshotStatus tells of the end. */
-    private Response joinWith(UnpackedProposal proposal, String folder) {
-        return forAdministrators(proposal, () -> {
-            if (folder.isEmpty()) {
-                return error("Cannot join the channel, no snapshot directory provided");
-            }
-            return administration
-                    .join(Path.of(folder))
-                    .thenApply(joined -> joined.isAccepted()
-                            ? success(ByteString.EMPTY)
-                            : error("cannot create ledger from snapshot " + folder + ": "
-                                    + joined.rejection().detail()))
-                    .completeOnTimeout(success(ByteString.EMPTY), PATIENCE_SECONDS, TimeUnit.SECONDS)
-                    .join();
-        });
+    private CompletableFuture<Response> joinWith(String folder) {
+        if (folder.isEmpty()) {
+            return completedFuture(error("Cannot join the channel, no snapshot directory provided"));
+        }
+        return administration
+                .join(Path.of(folder))
+                .thenApply(joined -> joined.isAccepted()
+                        ? success(ByteString.EMPTY)
+                        : error("cannot create ledger from snapshot " + folder + ": "
+                                + joined.rejection().detail()))
+                .completeOnTimeout(success(ByteString.EMPTY), PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
-    private Response joining(UnpackedProposal proposal) {
-        return forAdministrators(proposal, () -> {
-            JoinBySnapshotStatus.Builder status = JoinBySnapshotStatus.newBuilder();
-            administration
-                    .joiningWith()
-                    .ifPresent(folder -> status.setInProgress(true).setBootstrappingSnapshotDir(folder.toString()));
-            return success(status.build().toByteString());
-        });
+    private Response joining() {
+        JoinBySnapshotStatus.Builder status = JoinBySnapshotStatus.newBuilder();
+        administration
+                .joiningWith()
+                .ifPresent(folder -> status.setInProgress(true).setBootstrappingSnapshotDir(folder.toString()));
+        return success(status.build().toByteString());
     }
 
     private Response list(UnpackedProposal proposal) {

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
-import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 
 /** {@code protos.Endorser}: the way to the system chaincodes, and to the chaincodes of applications. */
@@ -113,7 +112,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         }
         try {
             proposal.requireGoodHeader();
-            return CompletableFuture.completedFuture(invoke(chaincode, proposal));
+            return invoke(chaincode, proposal);
         } catch (ProposalException malformed) {
             settings.metrics().invalid();
             return CompletableFuture.failedFuture(Status.INVALID_ARGUMENT
@@ -147,20 +146,21 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
     }
 
     /** As Fabric's peers do, signs what was asked in a channel and has succeeded: clients with an SDK check that of mere queries, too. */
-    private ProposalResponse invoke(SystemChaincode chaincode, UnpackedProposal proposal) {
+    private CompletableFuture<ProposalResponse> invoke(SystemChaincode chaincode, UnpackedProposal proposal) {
         if (proposal.channel().isEmpty()) {
             requireOwnOrganisation(proposal);
         }
         if (!proposal.channel().isEmpty() && channels.find(proposal.channel()).isEmpty()) {
-            return Answer.refusal("channel '" + proposal.channel() + "' not found")
-                    .unsigned();
+            return CompletableFuture.completedFuture(Answer.refusal("channel '" + proposal.channel() + "' not found")
+                    .unsigned());
         }
         long begun = System.nanoTime();
-        Response response = chaincode.invoke(proposal);
-        settings.metrics().answered(proposal, true, begun);
-        return response.getStatus() == SystemChaincode.OK
-                ? Answer.ofSystemChaincode(proposal, response).signedBy(self)
-                : ProposalResponse.newBuilder().setResponse(response).build();
+        return chaincode.invoke(proposal).thenApply(response -> {
+            settings.metrics().answered(proposal, true, begun);
+            return response.getStatus() == SystemChaincode.OK
+                    ? Answer.ofSystemChaincode(proposal, response).signedBy(self)
+                    : ProposalResponse.newBuilder().setResponse(response).build();
+        });
     }
 
     /** A proposal that names no channel in its header must come from our own organisation, whatever it asks for. */

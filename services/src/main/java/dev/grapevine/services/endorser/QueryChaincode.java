@@ -13,6 +13,7 @@ import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -25,7 +26,11 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
     private static final long LAST = -1;
 
     @Override
-    public Response invoke(UnpackedProposal proposal) {
+    public CompletableFuture<Response> invoke(UnpackedProposal proposal) {
+        return CompletableFuture.completedFuture(answer(proposal));
+    }
+
+    private Response answer(UnpackedProposal proposal) {
         int count = proposal.arguments().size();
         if (count < 2) {
             return error("Incorrect number of arguments, " + count);

@@ -24,6 +24,7 @@ import dev.grapevine.services.ServedChannels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.hyperledger.fabric.protos.peer.Response;
 
@@ -43,7 +44,11 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     private static final long MAX_BYTES = 2 << 20;
 
     @Override
-    public Response invoke(UnpackedProposal proposal) {
+    public CompletableFuture<Response> invoke(UnpackedProposal proposal) {
+        return CompletableFuture.completedFuture(answer(proposal));
+    }
+
+    private Response answer(UnpackedProposal proposal) {
         Optional<ServedChannel> channel = channels.find(proposal.channel());
         if (channel.isEmpty()) {
             return error("in which channel? the proposal must name one");

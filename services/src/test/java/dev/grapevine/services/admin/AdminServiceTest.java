@@ -29,6 +29,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -68,9 +69,9 @@ class AdminServiceTest {
                 () -> TLS_HASH));
     }
 
-    private Map<String, ByteString> use(SharedMapUse wanted) {
+    private CompletableFuture<Map<String, ByteString>> use(SharedMapUse wanted) {
         if (wanted.getMap().equals("routes")) {
-            return Map.of("billing", wanted.getValue());
+            return CompletableFuture.completedFuture(Map.of("billing", wanted.getValue()));
         }
         throw new IllegalArgumentException("no map " + wanted.getMap());
     }

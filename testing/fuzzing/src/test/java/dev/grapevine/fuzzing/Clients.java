@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Header;
@@ -218,7 +219,7 @@ final class Clients {
                 CHANNEL,
                 NOBODY,
                 channel -> List.of(),
-                new MemberAdmin.Uses(wanted -> Map.of(), (wanted, client) -> {}),
+                new MemberAdmin.Uses(wanted -> CompletableFuture.completedFuture(Map.of()), (wanted, client) -> {}),
                 new AdminGate.Binding(false, ByteString.EMPTY),
                 CLOCK,
                 () -> ByteString.EMPTY);

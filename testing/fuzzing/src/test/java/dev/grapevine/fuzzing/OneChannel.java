@@ -33,18 +33,20 @@ final class OneChannel implements ChannelAdministration, AccessControl {
     }
 
     @Override
-    public Optional<Leadership> leadership(ChannelId channel) {
-        return Optional.of(new Leadership(MadeNetwork.PEERS.customaryMspId(), Optional.empty(), false));
+    public CompletableFuture<Optional<Leadership>> leadership(ChannelId channel) {
+        return CompletableFuture.completedFuture(
+                Optional.of(new Leadership(MadeNetwork.PEERS.customaryMspId(), Optional.empty(), false)));
     }
 
     @Override
-    public Optional<CatchUpProgress> catchUp(ChannelId channel) {
-        return Optional.empty();
+    public CompletableFuture<Optional<CatchUpProgress>> catchUp(ChannelId channel) {
+        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     @Override
-    public Verdict<ChannelId> join(Block configBlock) {
-        return ChannelConfig.ofBlock(configBlock, MadeNetwork.PROVIDER).map(config -> config.channel());
+    public CompletableFuture<Verdict<ChannelId>> join(Block configBlock) {
+        return CompletableFuture.completedFuture(
+                ChannelConfig.ofBlock(configBlock, MadeNetwork.PROVIDER).map(config -> config.channel()));
     }
 
     @Override
@@ -53,8 +55,9 @@ final class OneChannel implements ChannelAdministration, AccessControl {
     }
 
     @Override
-    public Optional<MissingPrivateData> missingPrivateData(ChannelId id, boolean reconcile, int limit) {
-        return Optional.empty();
+    public CompletableFuture<Optional<MissingPrivateData>> missingPrivateData(
+            ChannelId id, boolean reconcile, int limit) {
+        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     @Override
@@ -63,8 +66,8 @@ final class OneChannel implements ChannelAdministration, AccessControl {
     }
 
     @Override
-    public Verdict<ChannelId> leave(ChannelId channel) {
-        return Verdict.accepted(channel);
+    public CompletableFuture<Verdict<ChannelId>> leave(ChannelId channel) {
+        return CompletableFuture.completedFuture(Verdict.accepted(channel));
     }
 
     @Override
