@@ -2,6 +2,7 @@ package dev.grapevine.services.endorser;
 
 import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static dev.grapevine.services.endorser.SystemChaincode.success;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
@@ -25,7 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /**
@@ -45,27 +46,23 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
 
     @Override
     public CompletableFuture<Response> invoke(UnpackedProposal proposal) {
-        return CompletableFuture.completedFuture(answer(proposal));
-    }
-
-    private Response answer(UnpackedProposal proposal) {
         Optional<ServedChannel> channel = channels.find(proposal.channel());
         if (channel.isEmpty()) {
-            return error("in which channel? the proposal must name one");
+            return completedFuture(error("in which channel? the proposal must name one"));
         }
         String function = proposal.function();
         Optional<Rejection> refusal =
                 access.checkChannel(channel.get().id(), NAME + "/" + function, proposal.creator());
         if (refusal.isPresent()) {
-            return error("access denied for [" + function + "][" + proposal.channel() + "]: ["
-                    + refusal.get().detail() + "]");
+            return completedFuture(error("access denied for [" + function + "][" + proposal.channel() + "]: ["
+                    + refusal.get().detail() + "]"));
         }
         try {
             return function.startsWith("GetPrivateData")
                     ? queryPrivate(function, channel.get(), proposal.arguments(), proposal.creator())
-                    : query(function, channel.get(), proposal.arguments());
+                    : completedFuture(query(function, channel.get(), proposal.arguments()));
         } catch (IllegalStateException noState) {
-            return error(String.valueOf(noState.getMessage()));
+            return completedFuture(error(String.valueOf(noState.getMessage())));
         }
     }
 
@@ -88,10 +85,10 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     }
 
     /** No chaincode is there to decide who may read, so values go to members of the collection only, whatever {@code memberOnlyRead} says. */
-    private static Response queryPrivate(
+    private static CompletableFuture<Response> queryPrivate(
             String function, ServedChannel channel, List<ByteString> arguments, SignedData caller) {
         if (arguments.size() != (function.equals("GetPrivateDataByRange") ? 5 : 4)) {
-            return error(FUNCTIONS);
+            return completedFuture(error(FUNCTIONS));
         }
         Space collection = new Space(arguments.get(1), arguments.get(2));
         ByteString key = arguments.get(3);
@@ -104,40 +101,49 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
                                 + arguments.get(2).toStringUtf8() + "'"));
         if (!function.equals("GetPrivateDataHash")
                 && !data.isMember(collection, members -> channel.satisfies(caller, members))) {
-            return error("access denied: only members of collection '"
-                    + arguments.get(2).toStringUtf8() + "' may read it");
+            return completedFuture(error("access denied: only members of collection '"
+                    + arguments.get(2).toStringUtf8() + "' may read it"));
         }
         return switch (function) {
             case "GetPrivateDataHash" ->
-                success(state.get(collection, Sha256.of(key))
+                completedFuture(success(state.get(collection, Sha256.of(key))
                         .map(StateEntry::value)
-                        .orElse(ByteString.EMPTY));
+                        .orElse(ByteString.EMPTY)));
             case "GetPrivateData" ->
-                success(read(channel, collection, key)
-                        .map(found -> found.entry().value())
-                        .orElse(ByteString.EMPTY));
+                read(
+                        channel,
+                        collection,
+                        key,
+                        found -> found.map(entry -> entry.entry().value()).orElse(ByteString.EMPTY));
             case "GetPrivateDataEntry" ->
-                success(keys(read(channel, collection, key).stream().toList()).toByteString());
+                read(
+                        channel,
+                        collection,
+                        key,
+                        found -> keys(found.stream().toList()).toByteString());
             case "GetPrivateDataByRange" ->
-                success(keys(data.range(collection, key, arguments.get(4), LIMIT, MAX_BYTES))
-                        .toByteString());
-            default -> error(FUNCTIONS);
+                completedFuture(success(keys(data.range(collection, key, arguments.get(4), LIMIT, MAX_BYTES))
+                        .toByteString()));
+            default -> completedFuture(error(FUNCTIONS));
         };
     }
 
-    private static Optional<ChannelState.KeyedEntry> read(ServedChannel channel, Space collection, ByteString key) {
-        try {
-            return channel.readable()
-                    .getPrivate(
-                            collection.namespace().toStringUtf8(),
-                            collection.collection().toStringUtf8(),
-                            key.toStringUtf8())
-                    .join()
-                    .map(found -> new ChannelState.KeyedEntry(
-                            key, new StateEntry(found.value(), ByteString.EMPTY, found.version())));
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof IllegalStateException lacking ? lacking : e;
-        }
+    /** A value that this peer is still pulling is waited for, but not by a thread. */
+    private static CompletableFuture<Response> read(
+            ServedChannel channel,
+            Space collection,
+            ByteString key,
+            Function<Optional<ChannelState.KeyedEntry>, ByteString> payload) {
+        return channel.readable()
+                .getPrivate(
+                        collection.namespace().toStringUtf8(),
+                        collection.collection().toStringUtf8(),
+                        key.toStringUtf8())
+                .thenApply(value -> success(payload.apply(value.map(found -> new ChannelState.KeyedEntry(
+                        key, new StateEntry(found.value(), ByteString.EMPTY, found.version()))))))
+                .exceptionallyCompose(failure -> failure.getCause() instanceof IllegalStateException lacking
+                        ? completedFuture(error(String.valueOf(lacking.getMessage())))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private static KeyStates keys(List<ChannelState.KeyedEntry> entries) {
