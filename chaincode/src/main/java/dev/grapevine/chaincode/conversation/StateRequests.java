@@ -106,6 +106,8 @@ final class StateRequests implements AutoCloseable {
     }
 
     private ByteString get(GetStateMultiple request) {
+        // A refused request leaves no reads behind.
+        request.getKeysList().asByteStringList().forEach(simulator::requireStorable);
         GetStateMultipleResult.Builder values = GetStateMultipleResult.newBuilder();
         long charged = 0;
         for (ByteString key : request.getKeysList().asByteStringList()) {

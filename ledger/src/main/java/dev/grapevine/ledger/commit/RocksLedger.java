@@ -11,6 +11,7 @@ import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.PrivateValues;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
@@ -44,6 +45,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final @Nullable Validation validation;
     private final @Nullable SnapshotRequests snapshots;
     private final @Nullable ChannelPrivateData privateData;
+    private final StateDatabase database;
     private final Committer committer;
     private final Meters.Gauge heightGauge;
     private final Meters.Gauge validatedHeight;
@@ -75,6 +77,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.validation = settings == null
                 ? null
                 : new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
+        this.database = settings == null ? StateDatabase.LEVELDB : settings.database();
         this.privateData = validation == null ? null : validation.privateData(chain::height, loop);
         this.snapshots =
                 validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
@@ -270,7 +273,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      */
     public LedgerMoment moment() {
         return currentState()
-                .moment(privateData().map(ChannelPrivateData::values).orElse(PrivateValues.NONE));
+                .moment(privateData().map(ChannelPrivateData::values).orElse(PrivateValues.NONE), database);
     }
 
     /** The world state, for readers that may block; empty for a ledger that does not validate. */

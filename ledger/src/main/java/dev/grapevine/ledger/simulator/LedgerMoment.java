@@ -2,6 +2,7 @@ package dev.grapevine.ledger.simulator;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.WorldState;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,11 @@ public interface LedgerMoment extends WorldState, AutoCloseable {
     /** Equal for two moments of a channel only if their states are. Heights alone do not tell: a rebuild may correct a state. */
     default Object revision() {
         return height();
+    }
+
+    /** The state database that the channel's Go peers use. Reads and queries are answered as that database answers them. */
+    default StateDatabase database() {
+        return StateDatabase.LEVELDB;
     }
 
     /** The value of a private key; null if this peer has none. It may be older than the hash in the state. */

@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.update.CouchDbRules;
 import dev.grapevine.proto.Sha256;
 import java.util.Iterator;
 import java.util.NavigableMap;
@@ -56,6 +58,7 @@ public final class Simulator implements AutoCloseable {
 
     /** Reads a public key; null if there is none. */
     public @Nullable StateEntry read(ByteString namespace, ByteString key) {
+        requireStorable(key);
         StateEntry entry = moment.get(Space.ofPublic(namespace), key);
         of(namespace).publicKeys().read(key, entry == null ? null : entry.version());
         return entry;
@@ -80,6 +83,7 @@ public final class Simulator implements AutoCloseable {
      * @throws EndorsementException if the key exists and this peer lacks its value
      */
     public ByteString getPrivate(Space collection, ByteString key) {
+        requireStorable(key);
         StateEntry hash = moment.get(collection, Sha256.of(key));
         PrivateValue value = hash == null ? null : moment.privateValue(collection, key);
         if (hash != null && (value == null || !value.version().equals(hash.version()))) {
@@ -103,42 +107,65 @@ public final class Simulator implements AutoCloseable {
 
     /** Writes a public key; an empty value deletes it. */
     public void put(ByteString namespace, ByteString key, ByteString value) {
-        begin();
+        beginWrite(key, value);
         of(namespace).publicKeys().write(key, new KeyRecord.Write(value, false));
     }
 
     /** Replaces all metadata of a public key by one entry. */
     public void putMetadata(ByteString namespace, ByteString key, KVMetadataEntry entry) {
-        begin();
+        beginWrite(key, ByteString.EMPTY);
         of(namespace).publicKeys().writeMetadata(key, entry);
     }
 
     /** Writes a private key; an empty value deletes it. */
     public void putPrivate(Space collection, ByteString key, ByteString value) {
-        begin();
+        beginWrite(key, value);
         of(collection).write(key, new KeyRecord.Write(value, false));
     }
 
     /** Deletes a private key and its past. */
     public void purge(Space collection, ByteString key) {
-        begin();
+        beginWrite(key, ByteString.EMPTY);
         of(collection).write(key, new KeyRecord.Write(ByteString.EMPTY, true));
     }
 
     /** Replaces all metadata of a private key by one entry, which everybody sees. */
     public void putPrivateMetadata(Space collection, ByteString key, KVMetadataEntry entry) {
-        begin();
+        beginWrite(key, ByteString.EMPTY);
         of(collection).writeMetadata(key, entry);
     }
 
-    private void begin() {
+    private void beginWrite(ByteString key, ByteString value) {
         if (hasPaged) {
             throw tooLate("a paginated query");
         }
         if (hasQueriedPrivateKeys) {
             throw tooLate("queries on pvt data");
         }
+        // As in Fabric, a write that is refused below counts as a write.
         hasWritten = true;
+        requireStorable(key);
+        if (isCouchDb()) {
+            CouchDbRules.valueRefusal(value).ifPresent(Simulator::refuse);
+        }
+    }
+
+    /**
+     * Refuses a key that the state database cannot store. Validation never sees private keys and values, so Go peers with CouchDB rely on the
+     * endorser for this check.
+     */
+    public void requireStorable(ByteString key) {
+        if (isCouchDb()) {
+            CouchDbRules.keyRefusal(key).ifPresent(Simulator::refuse);
+        }
+    }
+
+    private boolean isCouchDb() {
+        return moment.database() == StateDatabase.COUCHDB;
+    }
+
+    private static void refuse(String why) {
+        throw new EndorsementException(why);
     }
 
     /** In Fabric's own spelling. */

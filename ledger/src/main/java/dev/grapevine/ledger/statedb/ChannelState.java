@@ -9,6 +9,7 @@ import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.PrivateValues;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.ledger.store.StoreView;
@@ -117,8 +118,8 @@ public final class ChannelState {
      *
      * @param privateValues what this peer keeps of private data
      */
-    public LedgerMoment moment(PrivateValues privateValues) {
-        return store.moment(privateValues);
+    public LedgerMoment moment(PrivateValues privateValues, StateDatabase database) {
+        return store.moment(privateValues, database);
     }
 
     /** Whether any block up to the {@link #savepoint} holds a transaction with this id, valid or not. */

@@ -17,6 +17,7 @@ import dev.grapevine.ledger.simulator.PrivateValues;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.Sha256;
 import java.time.Instant;
@@ -47,6 +48,7 @@ final class RocksMoment implements LedgerMoment {
     private final Object build;
     private final Predicate<ByteString> metadataUsers;
     private final PrivateValues privateValues;
+    private final StateDatabase database;
     private final RocksTables tables;
     private final Snapshot snapshot;
     private final long height;
@@ -60,7 +62,9 @@ final class RocksMoment implements LedgerMoment {
             Object build,
             SnapshotHeights heights,
             Predicate<ByteString> metadataUsers,
-            PrivateValues privateValues) {
+            PrivateValues privateValues,
+            StateDatabase database) {
+        this.database = database;
         this.chain = chain;
         this.build = build;
         this.privateValues = privateValues;
@@ -99,6 +103,11 @@ final class RocksMoment implements LedgerMoment {
     @Override
     public long height() {
         return height;
+    }
+
+    @Override
+    public StateDatabase database() {
+        return database;
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.PrivateValues;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.Savepoint;
@@ -265,8 +266,8 @@ public final class RocksStateStore implements StateStore {
     }
 
     /** The state as it is now, to simulate transactions on. Close it. */
-    public LedgerMoment moment(PrivateValues privateValues) {
-        return new RocksMoment(chain, build, snapshotHeights, this::hasMetadata, privateValues);
+    public LedgerMoment moment(PrivateValues privateValues, StateDatabase database) {
+        return new RocksMoment(chain, build, snapshotHeights, this::hasMetadata, privateValues, database);
     }
 
     /**

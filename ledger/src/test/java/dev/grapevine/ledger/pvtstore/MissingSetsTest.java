@@ -18,6 +18,7 @@ import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.PrivateValue;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
 import java.nio.file.Path;
@@ -99,7 +100,7 @@ class MissingSetsTest {
     void aSimulationReadsTheValueOfItsMomentThoughTheKeyIsRewritten() {
         Height place = channel.write("ours", SECRET);
 
-        try (LedgerMoment moment = channel.store.moment(channel.data.values)) {
+        try (LedgerMoment moment = channel.store.moment(channel.data.values, StateDatabase.LEVELDB)) {
             channel.write("ours", set("k1", "newer"));
 
             assertThat(moment.privateValue(space("ours"), ByteString.copyFromUtf8("k1")))
