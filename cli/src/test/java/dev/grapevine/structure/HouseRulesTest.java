@@ -1,5 +1,7 @@
 package dev.grapevine.structure;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -49,7 +51,7 @@ class HouseRulesTest {
             entry("discovery", List.of("proto", "crypto", "comm")),
             entry("gossip", List.of("proto", "crypto", "comm", "discovery")),
             entry("channel", List.of("proto", "crypto", "comm", "discovery", "gossip")),
-            entry("privdata", List.of("proto", "crypto", "comm", "discovery")),
+            entry("privdata", List.of("proto", "crypto", "comm", "discovery", "ledger")),
             entry("election", List.of("proto")),
             entry("state", List.of("proto", "crypto")),
             entry("ledger", List.of("proto", "crypto", "state")),
@@ -98,6 +100,17 @@ class HouseRulesTest {
                         .resideInAPackage("dev.grapevine." + other + "..")
                         .allowEmptyShould(true)
                         .check(classes)));
+    }
+
+    @Test
+    void theExchangeOfPrivateDataKnowsTheModelOfTheLedgerAndNotItsStores() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.grapevine.privdata..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("dev.grapevine.ledger..")
+                        .and(resideOutsideOfPackages("..ledger.privatedata", "..ledger.state")))
+                .check(classes);
     }
 
     @Test

@@ -1,30 +1,20 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.crypto.policy.Policy;
-import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.PushedSet;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.peer.replication.PeerNode;
-import dev.grapevine.privdata.Distribution.PrivateWrites;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.time.Scheduler;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gossip.PrivatePayload;
-import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
-import org.hyperledger.fabric.protos.ledger.rwset.NsPvtReadWriteSet;
-import org.hyperledger.fabric.protos.peer.CollectionConfig;
-import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
-import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
-import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 
 /**
  * Stores the private writes of an endorsed transaction here, and on as many other members as its collections demand, before the endorsement is
@@ -36,51 +26,17 @@ import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigI
 record EndorsedPrivateData(NodeChannels channels, PeerNode node, Scheduler loop, PkiId self) {
 
     /** Completes when all copies exist; fails with an {@link EndorsementException} if they cannot be made. */
-    CompletableFuture<Void> secure(UnpackedProposal call, TxPvtReadWriteSetWithConfigInfo data) {
+    CompletableFuture<Void> secure(ChannelId id, List<PrivateWriteSet> sets) {
         ChannelPrivateData own = channels.open()
-                .find(new ChannelId(call.channel()))
+                .find(id)
                 .flatMap(channel -> channel.ledger().privateData())
                 .orElseThrow(() -> new EndorsementException("this peer keeps no private data"));
-        List<PrivateWrites> sets = sets(call, data);
+
         // Distributed first, so that an endorsement that fails for want of copies leaves nothing here.
-        return distribute(new ChannelId(call.channel()), sets)
-                .thenCompose(done -> CompletableFuture.allOf(
-                        sets.stream().map(writes -> keep(own, writes.set())).toArray(CompletableFuture[]::new)));
-    }
-
-    private static List<PrivateWrites> sets(UnpackedProposal call, TxPvtReadWriteSetWithConfigInfo data) {
-        List<PrivateWrites> sets = new ArrayList<>();
-        for (NsPvtReadWriteSet chaincode : data.getPvtRwset().getNsPvtRwsetList()) {
-            CollectionConfigPackage defined = data.getCollectionConfigsMap()
-                    .getOrDefault(chaincode.getNamespace(), CollectionConfigPackage.getDefaultInstance());
-            for (CollectionPvtReadWriteSet written : chaincode.getCollectionPvtRwsetList()) {
-                StaticCollectionConfig collection = defined.getConfigList().stream()
-                        .map(CollectionConfig::getStaticCollectionConfig)
-                        .filter(config -> config.getName().equals(written.getCollectionName()))
-                        .findFirst()
-                        .orElseThrow(() -> new EndorsementException(
-                                "collection " + written.getCollectionName() + " is not defined"));
-                PrivatePayload set = PrivatePayload.newBuilder()
-                        .setCollectionName(written.getCollectionName())
-                        .setNamespace(chaincode.getNamespace())
-                        .setTxId(call.transactionId())
-                        .setPrivateRwset(written.getRwset())
-                        .setPrivateSimHeight(data.getEndorsedAt())
-                        .setCollectionConfigs(CollectionConfigPackage.newBuilder()
-                                .addConfig(CollectionConfig.newBuilder().setStaticCollectionConfig(collection)))
-                        .build();
-                sets.add(new PrivateWrites(
-                        set, members(collection), collection.getRequiredPeerCount(), collection.getMaximumPeerCount()));
-            }
-        }
-        return sets;
-    }
-
-    private static Policy members(StaticCollectionConfig collection) {
-        return SignaturePolicy.compile(collection.getMemberOrgsPolicy().getSignaturePolicy())
-                .<Policy>map(policy -> policy)
-                .accepted()
-                .orElseGet(() -> Policy.missing("members of " + collection.getName()));
+        return distribute(id, sets)
+                .thenCompose(done -> CompletableFuture.allOf(sets.stream()
+                        .map(writes -> keep(own, writes.toPayload()))
+                        .toArray(CompletableFuture[]::new)));
     }
 
     private CompletableFuture<Void> keep(ChannelPrivateData own, PrivatePayload set) {
@@ -105,7 +61,7 @@ record EndorsedPrivateData(NodeChannels channels, PeerNode node, Scheduler loop,
         return kept;
     }
 
-    private CompletableFuture<Void> distribute(ChannelId channel, List<PrivateWrites> sets) {
+    private CompletableFuture<Void> distribute(ChannelId channel, List<PrivateWriteSet> sets) {
         CompletableFuture<Void> distributed = new CompletableFuture<>();
         loop.execute(() -> {
             Optional<PrivateDataExchange> exchange = node.privateData(channel);

@@ -3,6 +3,7 @@ package dev.grapevine.privdata;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.discovery.PeerSelection;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
@@ -12,8 +13,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.hyperledger.fabric.protos.gossip.PrivatePayload;
+import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 
 /**
  * Gives the private data of a transaction to other members before its endorsement leaves this peer: were it here alone, it could be lost. On the loop
@@ -31,80 +35,92 @@ public final class Distribution {
         this.members = members;
     }
 
-    /**
-     * The writes of a transaction to one collection.
-     *
-     * @param entitled the policy of the peers that may have the set
-     * @param required how many other peers, whichever, must acknowledge the set
-     * @param maximum how many peers are sent the set
-     */
-    public record PrivateWrites(PrivatePayload set, Policy entitled, int required, int maximum) {
-        /** Without the set. */
-        @Override
-        public String toString() {
-            return "private writes to " + set.getCollectionName() + " of " + set.getNamespace();
+    /** A write set with the members that are in reach. */
+    private record Push(PrivateWriteSet set, StaticCollectionConfig collection, List<Member> entitled) {
+
+        /** Why so many copies are not enough; empty if they are. */
+        Optional<Rejection> shortfall(int copies) {
+            int required = collection.getRequiredPeerCount();
+            return copies >= required
+                    ? Optional.empty()
+                    : Optional.of(new Rejection(
+                            "too-few-copies",
+                            "collection " + collection.getName() + " requires " + required
+                                    + " other peers to have the data, and " + copies + " can be given it"));
         }
     }
 
     /**
-     * Sends each set to as many members as its collection demands.
+     * Sends all write sets at once, each to as many members as its collection demands. Nothing is sent if one of the collections has too few
+     * members in reach.
      *
-     * @param done told when all sets have enough copies, or why one has not
+     * @param done told once all receivers have acknowledged or timed out, with the reason if a write set has too few copies
      */
-    public void distribute(List<PrivateWrites> sets, Consumer<Optional<Rejection>> done) {
-        distribute(sets, 0, done);
-    }
-
-    private void distribute(List<PrivateWrites> sets, int next, Consumer<Optional<Rejection>> done) {
-        if (next == sets.size()) {
-            done.accept(Optional.empty());
-            return;
-        }
-        distribute(sets.get(next), fault -> {
-            if (fault.isPresent()) {
-                done.accept(fault);
+    public void distribute(List<PrivateWriteSet> sets, Consumer<Optional<Rejection>> done) {
+        List<Member> all = members.all();
+        context.workers().submit(() -> plan(sets, all), (pushes, failure) -> {
+            if (pushes == null) {
+                done.accept(Optional.of(new Rejection(
+                        "members-unknown", "the members of its collections cannot be determined: " + failure)));
             } else {
-                distribute(sets, next + 1, done);
+                pushes.stream()
+                        .flatMap(push -> push.shortfall(push.entitled().size()).stream())
+                        .findFirst()
+                        .ifPresentOrElse(why -> done.accept(Optional.of(why)), () -> forAll(pushes, this::send, done));
             }
         });
     }
 
-    private void distribute(PrivateWrites writes, Consumer<Optional<Rejection>> done) {
-        if (writes.maximum() == 0) {
-            done.accept(Optional.empty());
-            return;
+    /** Checks signatures, so it runs on a worker. */
+    private List<Push> plan(List<PrivateWriteSet> sets, List<Member> all) {
+        List<Push> pushes = new ArrayList<>();
+        for (PrivateWriteSet set : sets) {
+            StaticCollectionConfig collection = set.definition()
+                    .orElseThrow(
+                            () -> new IllegalArgumentException("collection " + set.collection() + " is not defined"));
+            if (collection.getMaximumPeerCount() > 0) {
+                Policy policy = set.members();
+                pushes.add(new Push(
+                        set,
+                        collection,
+                        all.stream()
+                                .filter(member -> context.satisfies(member.identity(), policy))
+                                .toList()));
+            }
         }
-        List<Member> all = members.all();
-        context.workers()
-                .submit(
-                        () -> all.stream()
-                                .filter(member -> context.satisfies(member.identity(), writes.entitled()))
-                                .toList(),
-                        (entitled, failure) -> send(writes, entitled == null ? List.of() : entitled, done));
+        return pushes;
     }
 
-    private void send(PrivateWrites writes, List<Member> entitled, Consumer<Optional<Rejection>> done) {
-        if (entitled.size() < writes.required()) {
-            done.accept(missing(writes, entitled.size()));
-            return;
-        }
-        List<RemotePeer> receivers = choose(entitled, writes.maximum());
+    private void send(Push push, Consumer<Optional<Rejection>> done) {
+        List<RemotePeer> receivers = choose(push.entitled(), push.collection().getMaximumPeerCount());
         if (receivers.isEmpty()) {
             done.accept(Optional.empty());
             return;
         }
         long start = context.scheduler().nanoTime();
-        members.push(context.message(writes.set()), receivers, PATIENCE, copies -> {
+        members.push(context.message(push.set()), receivers, PATIENCE, copies -> {
             context.scheduler().attempt(() -> context.observe("gossip_privdata_send_duration", start));
-            done.accept(copies < writes.required() ? missing(writes, copies) : Optional.empty());
+            done.accept(push.shortfall(copies));
         });
     }
 
-    private static Optional<Rejection> missing(PrivateWrites writes, int copies) {
-        return Optional.of(new Rejection(
-                "too-few-copies",
-                "collection " + writes.set().getCollectionName() + " requires " + writes.required()
-                        + " other peers to have the data, and " + copies + " can be given it"));
+    /** Starts a step for all items at once, and reports the failure of the first item that has one when all have ended. */
+    private static <T> void forAll(
+            List<T> items, BiConsumer<T, Consumer<Optional<Rejection>>> step, Consumer<Optional<Rejection>> done) {
+        if (items.isEmpty()) {
+            done.accept(Optional.empty());
+        }
+        SortedMap<Integer, Optional<Rejection>> outcomes = new TreeMap<>();
+        for (int index = 0; index < items.size(); index++) {
+            int position = index;
+            step.accept(items.get(index), outcome -> {
+                outcomes.put(position, outcome);
+                if (outcomes.size() == items.size()) {
+                    done.accept(
+                            outcomes.values().stream().flatMap(Optional::stream).findFirst());
+                }
+            });
+        }
     }
 
     /** One of each organisation first, so that the data survives the loss of any of them. */

@@ -3,6 +3,7 @@ package dev.grapevine.privdata;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.crypto.policy.Policy;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
@@ -13,7 +14,6 @@ import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.Workers;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.PrivateDataMessage;
-import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 
 /**
  * The services that the private data of one channel stands on.
@@ -57,9 +57,9 @@ public record PrivateDataContext(
     }
 
     /** The message that pushes a set to another peer. */
-    SignedGossipMessage message(PrivatePayload set) {
+    SignedGossipMessage message(PrivateWriteSet set) {
         return SignedGossipMessage.unsigned(message(scheduler.random().nextLong())
-                .setPrivateData(PrivateDataMessage.newBuilder().setPayload(set))
+                .setPrivateData(PrivateDataMessage.newBuilder().setPayload(set.toPayload()))
                 .build());
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.privdata;
 
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.PrivateLedger.Kept;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
@@ -54,7 +55,11 @@ final class PushIntake {
         } else if (!verdict.isAccepted()) {
             refuse(received, verdict.rejection());
         } else {
-            relay.pass(set, verdict.value(), received.sender().pkiId(), () -> received.acknowledge(""));
+            relay.pass(
+                    PrivateWriteSet.of(set),
+                    verdict.value(),
+                    received.sender().pkiId(),
+                    () -> received.acknowledge(""));
         }
     }
 

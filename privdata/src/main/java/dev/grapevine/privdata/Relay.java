@@ -1,15 +1,13 @@
 package dev.grapevine.privdata;
 
 import dev.grapevine.comm.RemotePeer;
-import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.discovery.PeerSelection;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.privdata.PrivateLedger.Kept;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 import java.util.List;
-import org.hyperledger.fabric.protos.gossip.PrivatePayload;
-import org.hyperledger.fabric.protos.peer.CollectionConfig;
 
 /**
  * Passes on sets that expire soon. A Go peer never asks for such a set, so if the endorser has pushed the only copy to us, no Go peer would
@@ -39,7 +37,7 @@ final class Relay {
      * @param endorser the peer that has pushed the set
      * @param done run when the receivers have acknowledged, or the time is over
      */
-    void pass(PrivatePayload set, Kept kept, PkiId endorser, Runnable done) {
+    void pass(PrivateWriteSet set, Kept kept, PkiId endorser, Runnable done) {
         boolean expiresSoon = kept.blocksToLive() != 0 && Long.compareUnsigned(kept.blocksToLive(), SOON_BLOCKS) <= 0;
         if (!expiresSoon || !kept.fresh()) {
             done.run();
@@ -58,19 +56,11 @@ final class Relay {
     }
 
     /** Our state may be behind the endorser's, so a peer that the endorser's definition lacks gets nothing. That definition can only exclude. */
-    private boolean isNamedByEndorser(PrivatePayload set, Member member) {
-        return set.getCollectionConfigs().getConfigList().stream()
-                .map(CollectionConfig::getStaticCollectionConfig)
-                .filter(collection -> collection.getName().equals(set.getCollectionName()))
-                .limit(1)
-                .allMatch(collection -> SignaturePolicy.compile(
-                                collection.getMemberOrgsPolicy().getSignaturePolicy())
-                        .accepted()
-                        .filter(policy -> context.satisfies(member.identity(), policy))
-                        .isPresent());
+    private boolean isNamedByEndorser(PrivateWriteSet set, Member member) {
+        return set.definition().isEmpty() || context.satisfies(member.identity(), set.members());
     }
 
-    private void send(PrivatePayload set, Kept kept, List<Member> entitled, Runnable done) {
+    private void send(PrivateWriteSet set, Kept kept, List<Member> entitled, Runnable done) {
         // The endorser has chosen among these and us. Where it may choose as many as there are, all have it.
         List<Member> without = entitled.size() < kept.copies()
                 ? List.of()

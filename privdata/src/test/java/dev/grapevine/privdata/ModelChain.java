@@ -5,6 +5,8 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
@@ -20,6 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
+import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
+import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 
 /** The blocks of a channel as far as private data goes: which sets they name, and who is a member of each collection from when on. */
 final class ModelChain {
@@ -70,6 +74,24 @@ final class ModelChain {
                 ByteString.copyFromUtf8("secret " + block + "." + position),
                 blocksToLive == 0 ? 0 : block + blocksToLive + 1,
                 Set.of(Sha256.of(endorser.serialized())));
+    }
+
+    /** A set as its endorser has it, with a definition that demands so many copies. */
+    PrivateWriteSet endorsed(Written set, int required, int maximum) {
+        StaticCollectionConfig definition = StaticCollectionConfig.newBuilder()
+                .setName(set.name().collection())
+                .setMemberOrgsPolicy(CollectionPolicyConfig.newBuilder()
+                        .setSignaturePolicy(
+                                policy(set.name().collection(), set.name().block())))
+                .setRequiredPeerCount(required)
+                .setMaximumPeerCount(maximum)
+                .build();
+        return new PrivateWriteSet(
+                ByteString.copyFromUtf8(set.transaction()),
+                new Space(ByteString.copyFromUtf8("basic"), definition.getNameBytes()),
+                set.bytes(),
+                set.name().block(),
+                Optional.of(definition));
     }
 
     Optional<Written> find(SetName name) {

@@ -171,7 +171,10 @@ final class ModelNetwork {
         @Override
         public void push(SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, IntConsumer done) {
             receivers.forEach(receiver -> send(message, receiver));
-            loop.schedule(DELAY, () -> done.accept(receivers.size()));
+            int copies = (int) peers.stream()
+                    .filter(peer -> receivers.contains(peer.address) && !loses.test(this, peer))
+                    .count();
+            loop.schedule(copies == receivers.size() ? DELAY : patience, () -> done.accept(copies));
         }
     }
 }

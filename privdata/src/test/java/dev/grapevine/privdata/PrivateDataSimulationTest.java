@@ -6,8 +6,7 @@ import static dev.grapevine.privdata.ModelChain.ORG3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.grapevine.crypto.policy.Policy;
-import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.ModelChain.Written;
 import dev.grapevine.privdata.ModelNetwork.Peer;
 import dev.grapevine.proto.MspId;
@@ -22,7 +21,6 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -117,15 +115,7 @@ class PrivateDataSimulationTest {
         private Written endorse(Peer endorser, Written set) {
             endorsers.put(set.name(), endorser);
             endorser.ledger.pushed.put(set.transaction(), set.bytes());
-            PrivatePayload payload = PrivatePayload.newBuilder()
-                    .setTxId(set.transaction())
-                    .setPrivateRwset(set.bytes())
-                    .build();
-            Policy members = SignaturePolicy.compile(
-                            chain.policy(set.name().collection(), set.name().block()))
-                    .value();
-            List<Distribution.PrivateWrites> writes =
-                    List.of(new Distribution.PrivateWrites(payload, members, 0, random.nextInt(3)));
+            List<PrivateWriteSet> writes = List.of(chain.endorsed(set, 0, random.nextInt(3)));
             endorser.run(() -> endorser.exchange.distribution().distribute(writes, fault -> {}));
             return set;
         }

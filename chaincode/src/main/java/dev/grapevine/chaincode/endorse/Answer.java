@@ -3,12 +3,13 @@ package dev.grapevine.chaincode.endorse;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 import org.hyperledger.fabric.protos.peer.Endorsement;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
-import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 
 /**
  * What a peer says to a proposal.
@@ -24,7 +25,7 @@ public record Answer(
         Optional<ByteString> payload,
         boolean endorsed,
         Optional<ChaincodeInterest> interest,
-        Optional<TxPvtReadWriteSetWithConfigInfo> privateData) {
+        List<PrivateWriteSet> privateData) {
     private static final int REFUSED = 400;
     private static final int ERROR = 500;
 
@@ -35,7 +36,7 @@ public record Answer(
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                Optional.empty());
+                List.of());
     }
 
     /** The answer of a system chaincode that reads and writes no state. */

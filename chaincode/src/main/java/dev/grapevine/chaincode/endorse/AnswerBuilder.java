@@ -8,25 +8,22 @@ import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Interest;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.BoundedParser;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
-import org.hyperledger.fabric.protos.ledger.rwset.NsPvtReadWriteSet;
-import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
 import org.hyperledger.fabric.protos.peer.ChaincodeAction;
 import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
-import org.hyperledger.fabric.protos.peer.CollectionConfig;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
 import org.hyperledger.fabric.protos.peer.Response;
-import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
+import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +44,7 @@ record AnswerBuilder(UnpackedProposal call, Purpose purpose, String version, Own
     static Answer ofSystemChaincode(UnpackedProposal call, Response response) {
         AnswerBuilder builder =
                 new AnswerBuilder(call, Purpose.ENDORSEMENT, SYSTEM_VERSION, new OwnCollection("", 0, 0));
-        return builder.build(response, ByteString.EMPTY, ByteString.EMPTY, Optional.empty(), Optional.empty());
+        return builder.build(response, ByteString.EMPTY, ByteString.EMPTY, Optional.empty(), List.of());
     }
 
     /** @throws EndorsementException if the chaincode's last message is an error or no response */
@@ -58,10 +55,10 @@ record AnswerBuilder(UnpackedProposal call, Purpose purpose, String version, Own
         }
         Response response = response(last.getPayload());
         if (purpose == Purpose.EVALUATION && response.getStatus() < REFUSED) {
-            return new Answer(response, Optional.empty(), false, Optional.empty(), Optional.empty());
+            return new Answer(response, Optional.empty(), false, Optional.empty(), List.of());
         }
         if (channel == null || simulator == null) {
-            return build(response, ByteString.EMPTY, ByteString.EMPTY, Optional.empty(), Optional.empty());
+            return build(response, ByteString.EMPTY, ByteString.EMPTY, Optional.empty(), List.of());
         }
         ByteString event = response.getStatus() < REFUSED && last.hasChaincodeEvent()
                 ? event(last.getChaincodeEvent())
@@ -93,7 +90,7 @@ record AnswerBuilder(UnpackedProposal call, Purpose purpose, String version, Own
             ByteString results,
             ByteString event,
             Optional<Simulator> simulator,
-            Optional<TxPvtReadWriteSetWithConfigInfo> privateData) {
+            List<PrivateWriteSet> privateData) {
         int status = response.getStatus();
         boolean bare = (status >= REFUSED && status < FAILED) || (call.channel().isEmpty() && status < FAILED);
         if (bare) {
@@ -119,34 +116,18 @@ record AnswerBuilder(UnpackedProposal call, Purpose purpose, String version, Own
                 privateData);
     }
 
-    /** With the definitions of the collections that were written, and of no other collections. */
-    private Optional<TxPvtReadWriteSetWithConfigInfo> privateData(EndorsingChannel channel, Simulator simulator) {
-        TxPvtReadWriteSet written = simulator.privateResults();
-        if (written.getNsPvtRwsetCount() == 0) {
-            return Optional.empty();
-        }
-        TxPvtReadWriteSetWithConfigInfo.Builder data = TxPvtReadWriteSetWithConfigInfo.newBuilder()
-                .setEndorsedAt(simulator.moment().height())
-                .setPvtRwset(written);
-        for (NsPvtReadWriteSet chaincode : written.getNsPvtRwsetList()) {
-            data.putCollectionConfigs(chaincode.getNamespace(), collections(chaincode, channel, simulator));
-        }
-        return Optional.of(data.build());
+    private List<PrivateWriteSet> privateData(EndorsingChannel channel, Simulator simulator) {
+        return PrivateWriteSet.split(
+                ByteString.copyFromUtf8(call.transactionId()),
+                simulator.privateResults(),
+                simulator.moment().height(),
+                chaincode -> collections(chaincode, channel, simulator));
     }
 
-    private CollectionConfigPackage collections(
-            NsPvtReadWriteSet chaincode, EndorsingChannel channel, Simulator simulator) {
-        Set<String> written = chaincode.getCollectionPvtRwsetList().stream()
-                .map(CollectionPvtReadWriteSet::getCollectionName)
-                .collect(Collectors.toSet());
-        CollectionConfigPackage defined = StoredDefinition.of(chaincode.getNamespace(), simulator.moment())
+    private List<StaticCollectionConfig> collections(String chaincode, EndorsingChannel channel, Simulator simulator) {
+        CollectionConfigPackage defined = StoredDefinition.of(chaincode, simulator.moment())
                 .map(definition -> definition.parameters().collections())
                 .orElse(CollectionConfigPackage.getDefaultInstance());
-        CollectionConfigPackage.Builder configs = CollectionConfigPackage.newBuilder();
-        ChaincodeCollections.of(defined, channel.config(), ownCollection).all().stream()
-                .filter(collection -> written.contains(collection.getName()))
-                .forEach(collection ->
-                        configs.addConfig(CollectionConfig.newBuilder().setStaticCollectionConfig(collection)));
-        return configs.build();
+        return ChaincodeCollections.of(defined, channel.config(), ownCollection).all();
     }
 }

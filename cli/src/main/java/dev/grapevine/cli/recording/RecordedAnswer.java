@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.endorse.Answer;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 import org.hyperledger.fabric.protos.peer.ChaincodeAction;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -95,14 +96,20 @@ record RecordedAnswer(JsonNode line, ProposalResponse recorded) {
                 UnorderedFields.areEqual(here.toByteString(), there.toByteString()), "interest", here, there);
     }
 
-    private void compare(Optional<TxPvtReadWriteSetWithConfigInfo> privateData) {
-        List<ByteString> there = new ArrayList<>();
-        line.path("private").forEach(set -> there.add(Recording.bytes(set)));
-        Difference.requireEqual("private sets", privateData.isPresent() ? 1 : 0, there.size());
-        privateData.ifPresent(set -> Difference.require(
-                UnorderedFields.areEqual(set.toByteString(), there.get(0)),
-                "private data",
-                set,
-                Recording.parse(there.get(0), TxPvtReadWriteSetWithConfigInfo.getDefaultInstance())));
+    private void compare(List<PrivateWriteSet> here) {
+        ByteString transaction = here.isEmpty() ? ByteString.EMPTY : here.get(0).transaction();
+        List<PrivateWriteSet> there = new ArrayList<>();
+        for (JsonNode entry : line.path("private")) {
+            there.addAll(PrivateWriteSet.split(
+                    transaction,
+                    Recording.parse(Recording.bytes(entry), TxPvtReadWriteSetWithConfigInfo.getDefaultInstance())));
+        }
+        Difference.requireEqual("private sets", here.size(), there.size());
+        for (int index = 0; index < here.size(); index++) {
+            PrivatePayload ours = here.get(index).toPayload();
+            PrivatePayload theirs = there.get(index).toPayload();
+            Difference.require(
+                    UnorderedFields.areEqual(ours.toByteString(), theirs.toByteString()), "private data", ours, theirs);
+        }
     }
 }

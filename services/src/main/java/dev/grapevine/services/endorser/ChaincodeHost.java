@@ -2,8 +2,8 @@ package dev.grapevine.services.endorser;
 
 import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
-import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
-import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 
 /**
  * What chaincodes need of the peer that hosts them.
@@ -36,5 +35,5 @@ public record ChaincodeHost(
         NodeResources resources,
         Meters meters,
         EndorserMetrics metrics,
-        BiFunction<UnpackedProposal, TxPvtReadWriteSetWithConfigInfo, CompletableFuture<Void>> privateData,
+        BiFunction<ChannelId, List<PrivateWriteSet>, CompletableFuture<Void>> privateData,
         BiConsumer<ChannelId, List<Chaincode>> announcer) {}

@@ -150,8 +150,8 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
             return CompletableFuture.completedFuture(answer);
         }
         // The distribution ends on the node's loop, which is not to sign.
-        return CompletableFuture.completedFuture(answer.privateData().get())
-                .thenCompose(data -> host.privateData().apply(proposal, data))
+        return CompletableFuture.completedFuture(answer.privateData())
+                .thenCompose(data -> host.privateData().apply(new ChannelId(proposal.channel()), data))
                 .handleAsync(
                         (done, failure) -> failure == null
                                 ? answer
