@@ -40,6 +40,7 @@
     <module>testing/compatibility</module>
     <module>simulation</module>
     <module>cli</module>
+    <module>laboratory</module>
     <module>testing/interop</module>
     <module>testing/fuzzing</module>
   </modules>
@@ -112,6 +113,7 @@
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-peer-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-cli</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>org.hyperledger.fabric</groupId><artifactId>fabric-gateway</artifactId><version>${fabric-gateway.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><version>${slf4j.version}</version></dependency>

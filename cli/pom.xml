@@ -22,12 +22,10 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-orderer</artifactId></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-simulation</artifactId></dependency>
-    <!-- The simulator stands on these at run time, too. -->
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><type>test-jar</type><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId><type>test-jar</type><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
@@ -124,22 +122,6 @@
                 </resource>
               </resources>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration><excludes><exclude>**/PackagedCommandTest.java</exclude></excludes></configuration>
-          </execution>
-          <execution>
-            <id>packaged-command</id>
-            <phase>integration-test</phase>
-            <goals><goal>test</goal></goals>
-            <configuration><includes><include>**/PackagedCommandTest.java</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,6 +1,5 @@
 package dev.grapevine.cli;
 
-import dev.grapevine.cli.bench.BenchCommand;
 import dev.grapevine.cli.chaincode.ChaincodeCommand;
 import dev.grapevine.cli.channel.ChannelCommand;
 import dev.grapevine.cli.channel.PeersCommand;
@@ -18,8 +17,6 @@ import dev.grapevine.cli.material.CryptoCommand;
 import dev.grapevine.cli.node.DoctorCommand;
 import dev.grapevine.cli.node.NodeCommand;
 import dev.grapevine.cli.node.OrdererCommand;
-import dev.grapevine.cli.simulate.SimulateCommand;
-import dev.grapevine.cli.simulate.SweepCommand;
 import dev.grapevine.cli.verify.VerifyCommand;
 import java.io.PrintWriter;
 import java.util.List;
@@ -39,7 +36,7 @@ import picocli.CommandLine.Spec;
 public final class Grapevine {
     private static final List<Class<?>> COMMANDS = List.of(
             DemoCommand.class,
-            BenchCommand.class,
+            Laboratory.Bench.class,
             NodeCommand.class,
             DoctorCommand.class,
             OrdererCommand.class,
@@ -55,8 +52,8 @@ public final class Grapevine {
             EventCommand.class,
             AskCommand.class,
             LeaseCommand.class,
-            SimulateCommand.class,
-            SweepCommand.class,
+            Laboratory.Simulate.class,
+            Laboratory.Sweep.class,
             InspectCommand.class,
             VerifyCommand.class);
 
@@ -73,7 +70,12 @@ public final class Grapevine {
     }
 
     public static void main(String[] arguments) {
-        System.exit(run(arguments));
+        try {
+            System.exit(Laboratory.mustBeLoadedFor(List.of(arguments)) ? Laboratory.run(arguments) : run(arguments));
+        } catch (CommandFailure e) {
+            System.err.println("grapevine: " + e.getMessage());
+            System.exit(CommandLine.ExitCode.SOFTWARE);
+        }
     }
 
     /** Runs one command; gives its exit code. */
@@ -108,7 +110,7 @@ public final class Grapevine {
 
     /** All commands with all their options. */
     static CommandLine newCommandLine() {
-        return with(COMMANDS.stream().map(type -> new CommandLine(type)));
+        return with(COMMANDS.stream().map(type -> parser(type)));
     }
 
     /**
@@ -120,8 +122,8 @@ public final class Grapevine {
                 .filter(type -> words.indexOf(name(type)) == 0)
                 .findFirst()
                 .map(type -> Stream.of(called(type, words)))
-                .orElseGet(() -> COMMANDS.stream()
-                        .map(type -> words.contains(name(type)) ? new CommandLine(type) : outline(type))));
+                .orElseGet(() ->
+                        COMMANDS.stream().map(type -> words.contains(name(type)) ? parser(type) : outline(type))));
     }
 
     /** If the second word names a subcommand, the other subcommands are left out. */
@@ -129,8 +131,20 @@ public final class Grapevine {
         return Stream.of(type.getAnnotation(Command.class).subcommands())
                 .filter(part -> words.indexOf(name(part)) == 1)
                 .findFirst()
-                .map(part -> outline(type).addSubcommand(new CommandLine(part)))
-                .orElseGet(() -> new CommandLine(type));
+                .map(part -> outline(type).addSubcommand(parser(part)))
+                .orElseGet(() -> parser(type));
+    }
+
+    /** Returns the parser of a command and its subcommands, with the laboratory's commands in place of their placeholders if it is loaded. */
+    private static CommandLine parser(Class<?> type) {
+        CommandLine command = new CommandLine(Laboratory.implementation(type).orElse(type));
+        for (Class<?> part : type.getAnnotation(Command.class).subcommands()) {
+            Laboratory.implementation(part).ifPresent(loaded -> {
+                command.getCommandSpec().removeSubcommand(name(part));
+                command.addSubcommand(new CommandLine(loaded));
+            });
+        }
+        return command;
     }
 
     private static String name(Class<?> type) {

@@ -20,6 +20,11 @@ public record CommandRun(int exitCode, String out, String err) {
         return new CommandRun(exitCode, out.toString(), err.toString());
     }
 
+    /** Returns the parser of all commands. */
+    public static CommandLine commandLine() {
+        return Grapevine.newCommandLine();
+    }
+
     /** Throws if the command would not take these arguments; runs nothing. */
     public static void parse(List<String> arguments) {
         Grapevine.newCommandLine().parseArgs(arguments.toArray(String[]::new));

@@ -53,11 +53,6 @@ class CommandTest {
     }
 
     @Test
-    void scenariosAreCompleted() {
-        assertThat(CommandRun.of("completion").out()).contains("dissem-100k", "failure-blackhole", "partition-heal");
-    }
-
-    @Test
     void aCertificateWithoutItsKeyIsWrongUsage() {
         CommandRun run = CommandRun.of(
                 "channel", "list", "--msp-dir=msp", "--msp-id=Org1MSP", "--tls-ca=ca.crt", "--tls-cert=own.crt");

@@ -19,7 +19,6 @@ import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -62,10 +61,7 @@ class HouseRulesTest {
                     "services",
                     List.of("proto", "crypto", "comm", "discovery", "state", "ledger", "chaincode", "node", "cluster")),
             entry("orderer", List.of("proto", "crypto", "comm", "node", "services")),
-            entry("peer", BELOW_PEER),
-            entry(
-                    "simulation",
-                    Stream.concat(BELOW_PEER.stream(), Stream.of("peer")).toList()));
+            entry("peer", BELOW_PEER));
 
     private static final String[] PROTOCOL_MODULES = {
         "dev.grapevine.data..",

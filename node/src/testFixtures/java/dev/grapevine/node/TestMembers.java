@@ -2,10 +2,9 @@ package dev.grapevine.node;
 
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Meters;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +27,7 @@ public final class TestMembers implements AutoCloseable {
 
     /** An address nobody listens on at the moment. */
     public static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
+        return "127.0.0.1:" + Ports.free();
     }
 
     /** A running member; stopped with the others if it is not before. */

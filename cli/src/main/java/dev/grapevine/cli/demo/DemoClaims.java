@@ -5,7 +5,7 @@ import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.GatewayClient.Call;
-import dev.grapevine.simulation.bench.Ports;
+import dev.grapevine.node.server.Ports;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

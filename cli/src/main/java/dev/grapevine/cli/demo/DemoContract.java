@@ -1,7 +1,7 @@
 package dev.grapevine.cli.demo;
 
 import dev.grapevine.cli.CommandFailure;
-import java.net.URISyntaxException;
+import dev.grapevine.cli.Installation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,20 +38,11 @@ public final class DemoContract extends NodeProcess {
      * @throws CommandFailure if the jar is missing
      */
     public static Path jar() {
-        try {
-            Path command = Path.of(DemoContract.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-            Path jar = command.resolveSibling("demo").resolve("claims-contract.jar");
-            if (!Files.isRegularFile(jar)) {
-                throw new CommandFailure("the demonstration needs its contract in " + jar
-                        + "; run it from a checkout or the archive, which have it");
-            }
-            return jar;
-        } catch (URISyntaxException e) {
-            throw new CommandFailure("cannot tell where the command is", e);
+        Path jar = Installation.resolve("demo").resolve("claims-contract.jar");
+        if (!Files.isRegularFile(jar)) {
+            throw new CommandFailure("the demonstration needs its contract in " + jar
+                    + "; run it from a checkout or the archive, which have it");
         }
+        return jar;
     }
 }

@@ -2,7 +2,7 @@ package dev.grapevine.cli.verify;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
-import dev.grapevine.cli.recording.VerifyEndorsementsCommand;
+import dev.grapevine.cli.Laboratory;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MalformedMessageException;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             VerifyBlocksCommand.class,
             VerifyIdentityCommand.class,
             VerifyPolicyCommand.class,
-            VerifyEndorsementsCommand.class
+            Laboratory.Endorsements.class
         })
 public final class VerifyCommand {
     @Command(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.simulation.bench.Ports;
+import dev.grapevine.node.server.Ports;
 import io.grpc.TlsServerCredentials;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import dev.grapevine.node.NodeOperations;
 import dev.grapevine.node.config.OperationsSettings;
 import dev.grapevine.node.operations.LogSpec;
 import dev.grapevine.node.operations.OperationsEndpoint;
-import dev.grapevine.simulation.bench.Ports;
+import dev.grapevine.node.server.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -6,6 +6,7 @@ import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Meters;

@@ -1,0 +1,126 @@
+package dev.grapevine.laboratory.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.Laboratory;
+import dev.grapevine.cli.Output;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.demo.WorkFolder;
+import dev.grapevine.simulation.bench.BenchSettings;
+import dev.grapevine.simulation.bench.Benchmark;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Measures peers in this process, in the scenarios in which Fabric's gossip was measured. */
+@Command(
+        name = "bench",
+        description = {
+            Laboratory.BENCH,
+            "Without a scenario it says what each one does. What the figures mean: docs/performance.md. A run takes"
+                    + " one to three minutes."
+        },
+        subcommands = {ValidateCommand.class, ChannelsCommand.class},
+        mixinStandardHelpOptions = true)
+public final class BenchCommand implements Callable<Integer> {
+    private static final int MAX_PEERS = 200;
+
+    @Mixin
+    private Output output;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "SCENARIO",
+            completionCandidates = Scenarios.class,
+            description = "One of ${COMPLETION-CANDIDATES}.")
+    private String scenario = "";
+
+    @Option(
+            names = "--peers",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "How many peers (${DEFAULT-VALUE}; 2 to " + MAX_PEERS + ").")
+    private int peers;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "R",
+            defaultValue = "400",
+            description = "Blocks a second of throughput-open (${DEFAULT-VALUE}).")
+    private double rate;
+
+    @Option(
+            names = "--entries",
+            paramLabel = "R",
+            defaultValue = "0",
+            description = "Entries of 300 bytes a second that the peers share while blocks spread at a steady rate"
+                    + " (${DEFAULT-VALUE}).")
+    private double entries;
+
+    @Option(
+            names = "--plain",
+            description = "Without Grapevine's extensions: peers do among each other what Fabric's do.")
+    private boolean plain;
+
+    @Option(
+            names = "--durable",
+            description = "Each peer writes its chain to disk and waits for it; without, ledgers are in memory.")
+    private boolean durable;
+
+    /** The names of all scenarios. */
+    private static final class Scenarios implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Arrays.stream(Benchmark.values()).map(Benchmark::label).iterator();
+        }
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Benchmark chosen = Benchmark.labelled(scenario)
+                .orElseThrow(
+                        () -> new WrongUsage("no scenario is called '" + scenario + "'; there are\n" + scenarios()));
+        if (peers < 2 || peers > MAX_PEERS || rate <= 0) {
+            throw new WrongUsage("--peers must be 2 to " + MAX_PEERS + ", and --rate more than 0");
+        }
+        try (WorkFolder folder = WorkFolder.of(null)) {
+            JsonNode figures = Json.of(chosen.run(new BenchSettings(
+                    peers,
+                    rate,
+                    entries,
+                    !plain,
+                    durable,
+                    folder.path(),
+                    what -> output.remark("grapevine: " + what))));
+            output.print(figures, text(figures));
+            return 0;
+        } catch (IllegalStateException e) {
+            throw new CommandFailure("the benchmark could not be run: " + e.getMessage(), e);
+        }
+    }
+
+    private static String scenarios() {
+        return Arrays.stream(Benchmark.values())
+                .map(each -> String.format("  %-18s %s", each.label(), each.summary()))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** One line for each figure. */
+    static String text(JsonNode figures) {
+        return figures.properties().stream()
+                .map(figure -> String.format("%-38s %s", figure.getKey(), plain(figure.getValue())))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String plain(JsonNode value) {
+        return value.toString().replaceAll("[{}\"]", "").replace(":", " ").replace(",", "  ");
+    }
+}

@@ -1,0 +1,150 @@
+package dev.grapevine.laboratory.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.Output;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.demo.WorkFolder;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.simulation.bench.ProcessLoad;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Measures what many busy channels cost one peer: memory, file handles, disk, and the time of a restart. */
+@Command(
+        name = "channels",
+        description = {
+            "Measure what many channels cost a peer of its own process: empty, while all of them take blocks at once"
+                    + " from an ordering node on this machine, and at a restart.",
+            "It needs Linux."
+        },
+        mixinStandardHelpOptions = true)
+final class ChannelsCommand implements Callable<Integer> {
+    /** A block of 2 MB. */
+    private static final int BLOCK_TRANSACTIONS = 20;
+
+    private static final int VALUE_BYTES = 100_000;
+    /** A Grapevine peer keeps 64 MiB of one endorser for blocks to come. */
+    private static final int MAX_PRIVATE_MEBIBYTES = 60;
+    /** Few proposals at once, since a peer limits the memory of one chaincode's transactions. */
+    private static final int CLIENTS = 4;
+
+    @Mixin
+    private Output output;
+
+    @Option(
+            names = "--channels",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "How many channels (${DEFAULT-VALUE}).")
+    private int count;
+
+    @Option(
+            names = "--blocks",
+            paramLabel = "N",
+            defaultValue = "14",
+            description = "Blocks of 2 MB in each channel (${DEFAULT-VALUE}). The disk needs room for them four times.")
+    private int blocks;
+
+    @Option(
+            names = "--private",
+            paramLabel = "MIB",
+            description = "In place of these blocks, have the peer endorse and commit one transaction in each channel"
+                    + " that writes so many MiB of private data. A Go peer needs Fabric's ccaas builder for it.")
+    private int privateMebibytes;
+
+    @Mixin
+    private MeasuredProgram program;
+
+    @Override
+    public Integer call() throws IOException {
+        if (count < 1 || blocks < 1) {
+            throw new WrongUsage("--channels and --blocks must be at least 1");
+        }
+        if (privateMebibytes < 0 || privateMebibytes > MAX_PRIVATE_MEBIBYTES) {
+            throw new WrongUsage("--private must be between 0 and " + MAX_PRIVATE_MEBIBYTES);
+        }
+        boolean byPeer = privateMebibytes > 0;
+        try (WorkFolder folder = program.folder(byPeer);
+                WorkFolder data = WorkFolder.of(null)) {
+            ValidChains chains = new ValidChains(folder.path());
+            if (!chains.exist()) {
+                ValidChains.Load load = byPeer
+                        ? ValidChains.Load.NONE
+                        : new ValidChains.Load(blocks, BLOCK_TRANSACTIONS, 1, VALUE_BYTES);
+                int port = Ports.free();
+                output.during(() -> "making the chains", () -> chains.make(port, count, load));
+            }
+            try (MeasuredPeer peer = new MeasuredPeer(chains, program.command(data.path()), data.path())) {
+                JsonNode figures = Json.of(measure(chains, peer, data.path()));
+                output.print(figures, BenchCommand.text(figures));
+            }
+        }
+        return 0;
+    }
+
+    private Map<String, Object> measure(ValidChains chains, MeasuredPeer peer, Path data) throws IOException {
+        List<ChannelId> channels = chains.channels();
+        Map<String, Object> figures = new LinkedHashMap<>();
+        channels.forEach(peer::join);
+        figures.put("channels", channels.size());
+        figures.put("empty_handles", peer.load().handles());
+        figures.put("empty_kib_each", kibibytesOnDisk(data) / channels.size());
+        if (privateMebibytes == 0) {
+            figures.putAll(fill(peer, channels, new RunningOrderer(chains, chains.ordererData())));
+            return figures;
+        }
+        try (EndorsedChains endorsed =
+                new EndorsedChains(chains, peer, new LoadChaincode.Writes(0, 0, privateMebibytes << 20))) {
+            endorsed.deploy();
+            output.during(() -> "endorsing", () -> endorsed.endorse(1, CLIENTS));
+            figures.putAll(fill(peer, channels, endorsed.order()));
+        }
+        return figures;
+    }
+
+    /** Has the peer read all blocks and start again; then stops the ordering node. */
+    private static Map<String, Object> fill(MeasuredPeer peer, List<ChannelId> channels, RunningOrderer orderer) {
+        Map<String, Object> figures = new LinkedHashMap<>();
+        try (orderer) {
+            long all = channels.stream().mapToLong(orderer::height).sum();
+            ProcessLoad busy = peer.load();
+            figures.put("peak_handles", awaitBlocks(peer, all));
+            figures.put("peak_mib", busy.peakMebibytes());
+            figures.put("busy_s", busy.seconds());
+            peer.requireValid(orderer.height(ValidChains.FIRST) - 1);
+            peer.restart();
+            ProcessLoad restarted = peer.load();
+            awaitBlocks(peer, all);
+            figures.put("restart_s", restarted.seconds());
+        }
+        return figures;
+    }
+
+    /** Waits until the peer has that many blocks in all channels together; returns the most file handles that it had meanwhile. */
+    private static long awaitBlocks(MeasuredPeer peer, long all) {
+        ProcessLoad load = peer.load();
+        long handles = 0;
+        do {
+            MeasuredPeer.pause(10);
+            handles = Math.max(handles, load.handles());
+        } while (peer.blocks() < all);
+        return handles;
+    }
+
+    /** Asks {@code du}, since Java does not tell the room that a database has reserved behind the end of a file. */
+    private static long kibibytesOnDisk(Path folder) throws IOException {
+        Process du = new ProcessBuilder("du", "-sk", folder.toString()).start();
+        String said = new String(du.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return Long.parseLong(said.split("\\s", 2)[0]);
+    }
+}

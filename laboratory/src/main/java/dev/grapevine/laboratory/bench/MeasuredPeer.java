@@ -1,0 +1,142 @@
+package dev.grapevine.laboratory.bench;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Input;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.cli.demo.PeerStatus;
+import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.simulation.bench.ProcessLoad;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+
+/** A peer in a process of its own, whichever program it is: it is configured by Fabric's variables, and asked as Fabric's tools ask. */
+final class MeasuredPeer implements AutoCloseable {
+    private static final long PATIENCE_SECONDS = 300;
+    private static final long LOOK_NANOS = 25_000_000;
+
+    private final ValidChains chain;
+    private final Path own;
+    private final NodeProcess process;
+    private final int port;
+    private final int operations;
+
+    /**
+     * Starts it.
+     *
+     * @param command what it is started with
+     * @param data a new folder for its ledger
+     */
+    MeasuredPeer(ValidChains chain, List<String> command, Path data) throws IOException {
+        this.chain = chain;
+        this.own = chain.material().peer(1, 0);
+        this.port = Ports.free();
+        this.operations = Ports.free();
+        this.process = new NodeProcess("the peer", command, variables(data, Ports.free()), data.resolve("log"));
+        process.start();
+    }
+
+    private Map<String, String> variables(Path data, int chaincodePort) {
+        return """
+            CORE_PEER_ID=measured
+            CORE_PEER_LOCALMSPID=%1$s
+            CORE_PEER_MSPCONFIGPATH=%2$s/msp
+            CORE_PEER_ADDRESS=localhost:%3$d
+            CORE_PEER_LISTENADDRESS=127.0.0.1:%3$d
+            CORE_PEER_CHAINCODEADDRESS=localhost:%4$d
+            CORE_PEER_CHAINCODELISTENADDRESS=127.0.0.1:%4$d
+            CORE_PEER_FILESYSTEMPATH=%5$s
+            CORE_LEDGER_SNAPSHOTS_ROOTDIR=%5$s/snapshots
+            CORE_PEER_TLS_ENABLED=true
+            CORE_PEER_TLS_CERT_FILE=%2$s/tls/server.crt
+            CORE_PEER_TLS_KEY_FILE=%2$s/tls/server.key
+            CORE_PEER_TLS_ROOTCERT_FILE=%2$s/tls/ca.crt
+            CORE_PEER_GOSSIP_BOOTSTRAP=localhost:%3$d
+            CORE_PEER_GOSSIP_ENDPOINT=localhost:%3$d
+            CORE_PEER_GOSSIP_EXTERNALENDPOINT=localhost:%3$d
+            CORE_PEER_GOSSIP_USELEADERELECTION=false
+            CORE_PEER_GOSSIP_ORGLEADER=true
+            CORE_OPERATIONS_LISTENADDRESS=127.0.0.1:%6$d
+            CORE_METRICS_PROVIDER=prometheus
+            """.formatted(NetworkMaterial.mspId(1), own, port, chaincodePort, data, operations)
+                .lines()
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
+    }
+
+    /** Has it join the channel as soon as it answers. */
+    void join(ChannelId channel) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        while (true) {
+            try (Connection connection = connect("Admin")) {
+                new PeerClient(connection).join(Input.read(chain.genesis(channel)));
+                return;
+            } catch (CommandFailure e) {
+                if (!process.isAlive() || System.nanoTime() > end) {
+                    throw new CommandFailure("the peer does not join the channel; it said:\n" + process.lastWords(), e);
+                }
+                pause(1);
+            }
+        }
+    }
+
+    /** @param user of the peer's organisation */
+    Connection connect(String user) {
+        return Connection.open(
+                "localhost:" + port, chain.user(user), new TlsFiles(own.resolve("tls/ca.crt"), null, null));
+    }
+
+    /** Fails unless the peer has found all transactions of a block in the first channel valid. */
+    void requireValid(long block) {
+        try (Connection connection = connect("Admin")) {
+            ByteString codes = new PeerClient(connection)
+                    .block(ValidChains.FIRST.name(), block)
+                    .getMetadata()
+                    .getMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE);
+            if (!codes.equals(ByteString.copyFrom(new byte[codes.size()]))) {
+                throw new CommandFailure(
+                        "the peer has not found the last transactions valid, so its figures mean nothing");
+            }
+        }
+    }
+
+    /** The blocks that the peer has committed in all its channels; 0 if it does not answer. */
+    long blocks() {
+        if (!process.isAlive()) {
+            throw new CommandFailure("the peer has ended; it said:\n" + process.lastWords());
+        }
+        return PeerStatus.blocksOfAllChannels(operations);
+    }
+
+    /** Starts to measure the load of the process. */
+    ProcessLoad load() {
+        return new ProcessLoad(process.handle());
+    }
+
+    /** Stops the peer in good order, and starts it again on its folder. */
+    void restart() {
+        process.stop();
+        process.start();
+    }
+
+    /** Lets some multiple of 25 ms pass between two looks at the peer. */
+    static void pause(int times) {
+        LockSupport.parkNanos(times * LOOK_NANOS);
+    }
+
+    @Override
+    public void close() {
+        process.stop();
+    }
+}

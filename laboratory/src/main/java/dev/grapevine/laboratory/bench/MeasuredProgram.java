@@ -1,0 +1,52 @@
+package dev.grapevine.laboratory.bench;
+
+import dev.grapevine.cli.Grapevine;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.cli.demo.WorkFolder;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of benchmarks that run a peer in a process of its own. */
+final class MeasuredProgram {
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "Where to keep the chain and its keys. If there is one, it is used as it is, to measure"
+                    + " another peer with. Without, a temporary folder that is removed.")
+    private @Nullable Path directory;
+
+    @Option(
+            names = "--peer",
+            paramLabel = "PROGRAM",
+            description =
+                    "Measure this program, a Go peer for example: it is started with the arguments 'node start' and"
+                            + " Fabric's variables, and finds its core.yaml in FABRIC_CFG_PATH. Without, this very"
+                            + " command.")
+    private @Nullable String program;
+
+    /** @param endorsed whether the peer endorses the transactions itself */
+    WorkFolder folder(boolean endorsed) {
+        if (endorsed && directory != null) {
+            throw new WrongUsage("a chain that the peer endorses is of no use to another peer; leave --dir out");
+        }
+        return WorkFolder.of(directory);
+    }
+
+    /** The command line of the peer. A Grapevine peer runs with the options that this process has. */
+    List<String> command(Path data) throws IOException {
+        if (program != null) {
+            return List.of(program, "node", "start");
+        }
+        Path config = Files.writeString(data.resolve("core.yaml"), "peer: {}\n");
+        return NodeProcess.java(
+                Grapevine.class,
+                ManagementFactory.getRuntimeMXBean().getInputArguments(),
+                List.of("node", "start", "--config", config.toString()));
+    }
+}

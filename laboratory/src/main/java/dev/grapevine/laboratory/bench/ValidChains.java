@@ -1,0 +1,176 @@
+package dev.grapevine.laboratory.bench;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Input;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.generate.BlockSigner;
+import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.compose.DefinedChaincode;
+import dev.grapevine.orderer.DevelopmentOrderer;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import org.hyperledger.fabric.protos.common.Block;
+
+/**
+ * Channels of two organisations whose blocks hold nothing but valid transactions, with all keys, in a folder. Block 0 is the genesis
+ * block and block 1 defines the chaincode. Each later transaction reads a key that does not exist, and writes keys of its own.
+ */
+record ValidChains(Path folder, NetworkMaterial material) {
+    static final ChannelId FIRST = new ChannelId("measured");
+    private static final SignatureProvider PROVIDER = SignatureProvider.fastest();
+
+    /**
+     * The blocks of a channel after the first two.
+     *
+     * @param transactions in each block
+     * @param writes keys that each transaction writes, with random values of {@code valueBytes}
+     */
+    record Load(long blocks, int transactions, int writes, int valueBytes) {
+        static final Load NONE = new Load(0, 0, 0, 0);
+    }
+
+    ValidChains(Path folder) {
+        this(folder, new NetworkMaterial(folder));
+    }
+
+    boolean exist() {
+        return Files.exists(genesis(FIRST));
+    }
+
+    List<ChannelId> channels() {
+        return IntStream.iterate(0, number -> number + 1)
+                .mapToObj(ValidChains::channel)
+                .takeWhile(channel -> Files.exists(genesis(channel)))
+                .toList();
+    }
+
+    private static ChannelId channel(int number) {
+        return number == 0 ? FIRST : new ChannelId(FIRST.name() + number);
+    }
+
+    /**
+     * Makes keys and chains; the first channel comes last, so that {@link #exist} is not true of half the work.
+     *
+     * @param port where the ordering node will listen
+     */
+    void make(int port, int channels, Load load) {
+        try {
+            ChannelProfile first = material.generate(FIRST, 2, 1, "localhost:" + port);
+            for (int number = channels - 1; number >= 0; number--) {
+                ChannelId channel = channel(number);
+                Block genesis = GenesisBlock.of(
+                        ChannelProfile.of(channel, first.application(), first.orderers(), first.createdAt()));
+                DevelopmentOrderer.store(ordererData(), channel, new Blocks(channel, genesis, load));
+                Files.write(genesis(channel), genesis.toByteArray());
+            }
+        } catch (IOException e) {
+            throw new CommandFailure("cannot write below " + folder, e);
+        }
+    }
+
+    /** The blocks one after the other, each made when it is asked for, on all processors. */
+    private final class Blocks implements Iterator<Block> {
+        private final BlockSigner signer = new BlockSigner(orderer());
+        private final DefinedChaincode chaincode;
+        private final Load load;
+        private Block last;
+        private long next;
+
+        Blocks(ChannelId channel, Block genesis, Load load) {
+            this.chaincode = new DefinedChaincode(channel, "assets", user("User1"), List.of(identity(1), identity(2)));
+            this.last = genesis;
+            this.load = load;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return next < 2 + load.blocks();
+        }
+
+        @Override
+        public Block next() {
+            if (next > 0) {
+                List<ByteString> entries = next == 1
+                        ? List.of(chaincode.definition().toByteString())
+                        : IntStream.range(0, load.transactions())
+                                .parallel()
+                                .mapToObj(number -> transaction())
+                                .toList();
+                last = signer.make(next, BlockHash.ofHeader(last.getHeader()), entries, 0);
+            }
+            next++;
+            return last;
+        }
+
+        private ByteString transaction() {
+            ChaincodeChanges changes = chaincode.changes().read(newKey(), null);
+            for (int write = 0; write < load.writes(); write++) {
+                changes.write(newKey(), newValue(load.valueBytes()));
+            }
+            return chaincode.transaction(changes).toByteString();
+        }
+    }
+
+    static String newKey() {
+        return "asset-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+    }
+
+    static ByteString newValue(int bytes) {
+        byte[] value = new byte[bytes];
+        ThreadLocalRandom.current().nextBytes(value);
+        return UnsafeByteOperations.unsafeWrap(value);
+    }
+
+    Path genesis(ChannelId channel) {
+        return folder.resolve(channel.equals(FIRST) ? "genesis.block" : channel.name() + ".block");
+    }
+
+    /** Where the ordering node keeps the chain. */
+    Path ordererData() {
+        return folder.resolve("orderer");
+    }
+
+    X509SigningIdentity orderer() {
+        return NetworkMaterial.identity(material.orderer(), NetworkMaterial.ORDERERS, PROVIDER);
+    }
+
+    X509SigningIdentity user(String name) {
+        return NetworkMaterial.identity(material.user(name), NetworkMaterial.mspId(1), PROVIDER);
+    }
+
+    /** The first peer of an organisation. */
+    X509SigningIdentity identity(int organisation) {
+        return NetworkMaterial.identity(material.peer(organisation, 0), NetworkMaterial.mspId(organisation), PROVIDER);
+    }
+
+    /** Where its ordering node has to listen: peers learn that from the genesis block. */
+    Endpoint endpoint() {
+        Block genesis = Input.block(genesis(FIRST));
+        return ChannelConfig.ofBlock(genesis, PROVIDER)
+                .value()
+                .orderer()
+                .orElseThrow()
+                .organisations()
+                .values()
+                .stream()
+                .flatMap(organisation -> organisation.endpoints().stream())
+                .map(address -> Endpoint.parse(address).value())
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,129 @@
+package dev.grapevine.laboratory.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.Output;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.demo.WorkFolder;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.simulation.bench.ProcessLoad;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Measures how fast a peer validates and commits, with everything that belongs to it. */
+@Command(
+        name = "validate",
+        description = {
+            "Measure how fast a peer of its own process validates and commits a chain that it reads from an ordering"
+                    + " node on this machine.",
+            "All transactions are valid. Each reads a key, writes some, and is endorsed by two organisations."
+        },
+        mixinStandardHelpOptions = true)
+final class ValidateCommand implements Callable<Integer> {
+    private static final int VALUE_BYTES = 200;
+    /** Enough proposals at once to keep the peer busy. */
+    private static final int CLIENTS = 32;
+    /** A Grapevine peer still knows so many of its endorsements when they come back, as it does under a steady load. */
+    private static final int ENDORSED = 16_000;
+    /** A Grapevine peer keeps no more sets that wait for their block, and this process holds all transactions in memory. */
+    private static final int MAX_ENDORSED = 60_000;
+
+    @Mixin
+    private Output output;
+
+    @Option(
+            names = "--transactions",
+            paramLabel = "N",
+            description =
+                    "How many transactions, rounded up to blocks of " + ValidationSpeed.BLOCK_TRANSACTIONS
+                            + " (200000; 16000 if the peer endorses them, and at most 60000). Each takes 5 KB of the disk, twice.")
+    private @Nullable Integer transactions;
+
+    @Option(
+            names = "--writes",
+            paramLabel = "N",
+            defaultValue = "2",
+            description = "Keys that each transaction writes, with values of 200 bytes (${DEFAULT-VALUE}).")
+    private int writes;
+
+    @Option(
+            names = "--endorse",
+            description =
+                    "Have the peer endorse the transactions first, with a chaincode as a service, and measure that"
+                            + " too. A Go peer needs Fabric's ccaas builder for it.")
+    private boolean endorse;
+
+    @Option(
+            names = "--private",
+            description = "As --endorse, and each transaction also writes a value of 200 bytes to a collection.")
+    private boolean privately;
+
+    @Mixin
+    private MeasuredProgram program;
+
+    @Override
+    public Integer call() throws IOException {
+        boolean byPeer = endorse || privately;
+        long wanted = transactions != null ? transactions : byPeer ? ENDORSED : 200_000;
+        if (wanted < 1 || writes < 0) {
+            throw new WrongUsage("--transactions must be at least 1, and --writes not negative");
+        }
+        if (byPeer && wanted > MAX_ENDORSED) {
+            throw new WrongUsage("the peer endorses at most " + MAX_ENDORSED + " transactions; lower --transactions");
+        }
+        long blocks = (wanted + ValidationSpeed.BLOCK_TRANSACTIONS - 1) / ValidationSpeed.BLOCK_TRANSACTIONS;
+        try (WorkFolder folder = program.folder(byPeer);
+                WorkFolder data = WorkFolder.of(null)) {
+            ValidChains chain = new ValidChains(folder.path());
+            if (!chain.exist()) {
+                ValidChains.Load load = byPeer
+                        ? ValidChains.Load.NONE
+                        : new ValidChains.Load(blocks, ValidationSpeed.BLOCK_TRANSACTIONS, writes, VALUE_BYTES);
+                int port = Ports.free();
+                output.during(() -> "making the chain", () -> chain.make(port, 1, load));
+            }
+            JsonNode figures =
+                    Json.of(byPeer ? endorseAndMeasure(chain, data.path(), blocks) : measure(chain, data.path()));
+            output.print(figures, BenchCommand.text(figures));
+        }
+        return 0;
+    }
+
+    private Map<String, Object> measure(ValidChains chain, Path data) throws IOException {
+        try (RunningOrderer orderer = new RunningOrderer(chain, chain.ordererData());
+                MeasuredPeer peer = new MeasuredPeer(chain, program.command(data), data)) {
+            long height = orderer.height(ValidChains.FIRST);
+            orderer.warmUp(ValidChains.FIRST);
+            output.remark("grapevine: measuring " + (height - 2) + " blocks from " + chain.endpoint());
+            peer.join(ValidChains.FIRST);
+            return ValidationSpeed.of(peer, 2, height);
+        }
+    }
+
+    /** One more block is endorsed than is measured: its commit shows that the peer has found the ordering node again. */
+    private Map<String, Object> endorseAndMeasure(ValidChains network, Path data, long blocks) throws IOException {
+        LoadChaincode.Writes each = new LoadChaincode.Writes(writes, VALUE_BYTES, privately ? VALUE_BYTES : 0);
+        try (MeasuredPeer peer = new MeasuredPeer(network, program.command(data), data);
+                EndorsedChains chain = new EndorsedChains(network, peer, each)) {
+            peer.join(ValidChains.FIRST);
+            chain.deploy();
+            long deployed = chain.blocks();
+            int all = Math.toIntExact((blocks + 1) * ValidationSpeed.BLOCK_TRANSACTIONS);
+            ProcessLoad load = peer.load();
+            output.during(() -> "endorsing " + all + " transactions", () -> chain.endorse(all, CLIENTS));
+            Map<String, Object> figures = new LinkedHashMap<>();
+            figures.put("endorsing", ValidationSpeed.figures(load, all));
+            try (RunningOrderer orderer = chain.order()) {
+                figures.putAll(ValidationSpeed.of(peer, deployed + 1, chain.blocks()));
+            }
+            return figures;
+        }
+    }
+}

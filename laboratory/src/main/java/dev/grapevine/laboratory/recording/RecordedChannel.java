@@ -1,0 +1,165 @@
+package dev.grapevine.laboratory.recording;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.proposal.EndorsingChannel;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.Replay;
+import dev.grapevine.ledger.form.Invocation;
+import dev.grapevine.ledger.form.KeyAccess;
+import dev.grapevine.ledger.form.ReadWriteSet;
+import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.simulator.PastWrite;
+import dev.grapevine.ledger.simulator.PrivateCursor;
+import dev.grapevine.ledger.simulator.PrivateValue;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.ChannelHeader;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Payload;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.jspecify.annotations.Nullable;
+
+/** A recorded channel, which has as many of its blocks as the recorded peer had when it answered. */
+final class RecordedChannel implements EndorsingChannel, AutoCloseable {
+    private record Key(ByteString chaincode, ByteString key) {}
+
+    private final Iterator<Block> blocks;
+    private final RecordedPrivateData privateData;
+    private final RocksStateStore store;
+    private final Replay replay;
+    private final Map<Key, Deque<PastWrite>> history = new HashMap<>();
+
+    /** @param blocks from the genesis block on */
+    RecordedChannel(ChannelId name, Iterator<Block> blocks, RecordedPrivateData privateData) {
+        this.blocks = blocks;
+        this.privateData = privateData;
+        try {
+            this.store = RocksStateStore.temporary(name);
+        } catch (IOException e) {
+            throw new CommandFailure("cannot keep the state of " + name, e);
+        }
+        this.replay = new Replay(store, StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+    }
+
+    /** Commits blocks until there are so many. */
+    void advance(long height) {
+        while (store.savepoint().height() < height) {
+            replay.run(List.of(blocks.next()).iterator(), this::committed);
+        }
+    }
+
+    private void committed(ValidatedBlock block) {
+        for (int index = 0; index < block.codes().size(); index++) {
+            if (block.codes().byteAt(index) == TxValidationCode.VALID_VALUE) {
+                remember(block.block().getData().getData(index));
+                privateData.apply(new Height(block.number(), index));
+            }
+        }
+        privateData.follow(store);
+    }
+
+    private void remember(ByteString envelope) {
+        Invocation invocation = TransactionParser.parse(envelope).invocation();
+        if (invocation == null) {
+            return;
+        }
+        Payload payload = Recording.parse(
+                Recording.parse(envelope, Envelope.getDefaultInstance()).getPayload(), Payload.getDefaultInstance());
+        ChannelHeader header =
+                Recording.parse(payload.getHeader().getChannelHeader(), ChannelHeader.getDefaultInstance());
+        for (ReadWriteSet.Namespace chaincode : invocation.changes().namespaces()) {
+            for (KeyAccess.Write write : chaincode.publicKeys().writes()) {
+                history.computeIfAbsent(new Key(chaincode.name(), write.key()), first -> new ArrayDeque<>())
+                        .addFirst(new PastWrite(
+                                header.getTxId(), write.value(), header.getTimestamp(), write.isDeletion()));
+            }
+        }
+    }
+
+    @Override
+    public ChannelConfig config() {
+        return replay.config();
+    }
+
+    @Override
+    public boolean hasTransaction(ByteString id) {
+        return store.hasTransaction(id);
+    }
+
+    @Override
+    public LedgerMoment moment() {
+        return new Moment();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+
+    /** The ledger as it is: no block is committed while a proposal is played. */
+    private final class Moment implements LedgerMoment {
+        @Override
+        public @Nullable StateEntry get(Space space, ByteString key) {
+            return store.get(space, key);
+        }
+
+        @Override
+        public @Nullable Height version(Space space, ByteString key) {
+            return store.version(space, key);
+        }
+
+        @Override
+        public KeyCursor scan(ByteString namespace, ByteString start, ByteString end) {
+            return store.scan(namespace, start, end);
+        }
+
+        @Override
+        public boolean hasMetadata(ByteString namespace) {
+            return store.hasMetadata(namespace);
+        }
+
+        @Override
+        public long height() {
+            return store.savepoint().height();
+        }
+
+        @Override
+        public @Nullable PrivateValue privateValue(Space collection, ByteString key) {
+            return privateData.get(collection, key);
+        }
+
+        @Override
+        public PrivateCursor scanPrivate(Space collection, ByteString start, ByteString end) {
+            return privateData.scan(collection, start, end);
+        }
+
+        @Override
+        public Iterator<PastWrite> history(ByteString chaincode, ByteString key) {
+            return history.getOrDefault(new Key(chaincode, key), new ArrayDeque<>())
+                    .iterator();
+        }
+
+        @Override
+        public void close() {
+            // The store is closed with the channel.
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.grapevine.laboratory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** The command as it is shipped: a jar and the libraries beside it. Maven runs this once they are there. */
+@Timeout(300)
+class PackagedCommandTest {
+    private static final Path HOME = Path.of("..", "cli", "target");
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void theDemoEndsWithEqualLedgers() throws Exception {
+        Files.createDirectories(HOME.resolve("classes.jsa.tried"));
+
+        assertThat(output(0, "../config/launch", "--home", HOME.toString(), "demo"))
+                .contains("kill -9")
+                .endsWith("\nok\n");
+    }
+
+    @Test
+    void simulatesWithAllThatTheSimulatorStandsOn() throws Exception {
+        assertThat(run(0, "simulate", "--peers", "2", "--duration", "1s")).contains("2 ordered", "trace");
+    }
+
+    @Test
+    void knowsTheBenchmarks() throws Exception {
+        assertThat(run(2, "bench", "none")).contains("no scenario is called 'none'", "failure-blackhole");
+    }
+
+    @Test
+    void describesTheCommandsOfTheLaboratory() throws Exception {
+        assertThat(run(0, "--help")).contains("bench", "simulate", "sweep");
+        assertThat(run(0, "help", "verify", "endorsements")).contains("--release");
+        assertThat(run(0, "completion")).contains("dissem-100k", "failure-blackhole", "partition-heal");
+    }
+
+    @Test
+    void aNodeHasNeitherTheLaboratoryNorTestFixturesOnItsClassPath() throws Exception {
+        try (JarFile jar = new JarFile(HOME.resolve("grapevine.jar").toFile())) {
+            assertThat(jar.getManifest().getMainAttributes().getValue("Class-Path"))
+                    .contains("grapevine-peer-node")
+                    .doesNotContain("-tests.jar", "simulation", "laboratory");
+        }
+    }
+
+    /** Names and packages are there for good once a program with modules relies on them. */
+    @Test
+    void everyPublishedJarIsAModuleWithPackagesOfItsOwn() throws Exception {
+        List<ModuleDescriptor> modules;
+        try (Stream<Path> jars = Files.list(HOME.resolve("lib"))) {
+            modules = jars.filter(jar -> jar.getFileName().toString().matches("grapevine-.*(?<!-tests)\\.jar"))
+                    .flatMap(jar -> ModuleFinder.of(jar).findAll().stream())
+                    .map(ModuleReference::descriptor)
+                    .toList();
+        }
+
+        assertThat(modules)
+                .extracting(ModuleDescriptor::name)
+                .containsExactlyInAnyOrder(
+                        "dev.grapevine.proto",
+                        "dev.grapevine.crypto",
+                        "dev.grapevine.data",
+                        "dev.grapevine.comm",
+                        "dev.grapevine.discovery",
+                        "dev.grapevine.gossip",
+                        "dev.grapevine.channel",
+                        "dev.grapevine.election",
+                        "dev.grapevine.state",
+                        "dev.grapevine.ledger",
+                        "dev.grapevine.node",
+                        "dev.grapevine.privdata",
+                        "dev.grapevine.chaincode",
+                        "dev.grapevine.replication",
+                        "dev.grapevine.services",
+                        "dev.grapevine.orderer",
+                        "dev.grapevine.peer");
+        assertThat(modules).flatExtracting(ModuleDescriptor::packages).doesNotHaveDuplicates();
+    }
+
+    /** Java refuses to start with an option that it does not know. */
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void startsNodesWithTheLaunchersOptions() throws Exception {
+        Files.createDirectories(HOME.resolve("classes.jsa.tried")); // no archive of classes here
+
+        assertThat(output(0, "../config/launch", "--home", HOME.toString(), "node", "start", "--help"))
+                .startsWith("Usage: grapevine node start");
+    }
+
+    private static String run(int exitCode, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                ProcessHandle.current().info().command().orElse("java"),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                HOME.resolve("grapevine.jar").toString()));
+        command.addAll(List.of(arguments));
+        return output(exitCode, command.toArray(String[]::new));
+    }
+
+    private static String output(int exitCode, String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as("exit code after%n%s", said).isEqualTo(exitCode);
+        return said;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.grapevine.laboratory.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.grapevine.cli.CommandRun;
+import java.io.File;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@Timeout(120)
+class BenchCommandTest {
+    @Test
+    void realPeersFindEachOtherAndTheFiguresAreOneLineOfJson() {
+        CommandRun run = CommandRun.of("bench", "membership", "--peers", "2", "--json");
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.out().lines()).hasSize(1);
+        assertThat(run.json().get("n").asInt()).isEqualTo(2);
+        assertThat(run.json().get("membership_s").asDouble()).isPositive();
+        assertThat(run.json().get("bytes_per_peer").asDouble())
+                .as("both have sent at least their certificates")
+                .isGreaterThan(1_000);
+        assertThat(run.json().get("msgs_per_peer").asDouble()).isPositive();
+    }
+
+    @Test
+    void anUnknownScenarioIsWrongUsageAndTheOthersAreNamed() {
+        CommandRun run = CommandRun.of("bench", "disem-1k");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("disem-1k", "dissem-1k ", "failure-blackhole");
+    }
+
+    @Test
+    void aPeerOfItsOwnProcessEndorsesAndCommitsValidTransactionsWithPrivateWrites() {
+        JsonNode figures = measured("bench", "validate", "--private", "--writes", "0", "--transactions", "1", "--json");
+
+        assertThat(figures.at("/endorsing/per_s").asDouble()).isPositive();
+        assertThat(figures.get("peak_mib").asDouble()).isPositive();
+    }
+
+    @Test
+    void aChainThatThePeerEndorsesIsNotKept() {
+        CommandRun run = CommandRun.of("bench", "validate", "--endorse", "--dir", "chain");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("leave --dir out");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aPeerOfItsOwnProcessFillsSeveralChannelsAndOpensThemAgain() {
+        JsonNode figures = measured("bench", "channels", "--channels", "2", "--blocks", "1", "--json");
+
+        assertThat(figures.get("channels").asInt()).isEqualTo(2);
+        assertThat(figures.get("empty_kib_each").asInt()).isBetween(1, 2048);
+        assertThat(figures.get("peak_handles").asInt()).isPositive();
+    }
+
+    private static JsonNode measured(String... arguments) {
+        String path = System.getProperty("java.class.path");
+        // The node wants the log of the command, not that of the tests.
+        System.setProperty(
+                "java.class.path",
+                path.replaceAll("[^" + File.pathSeparator + "]*slf4j-nop[^" + File.pathSeparator + "]*", ""));
+        CommandRun run = CommandRun.of(arguments);
+        System.setProperty("java.class.path", path);
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.json();
+    }
+}
