@@ -108,12 +108,8 @@ final class NodeChannels implements ChannelAdministration {
 
     /** Opens every channel that this node, or a Go peer before it, had joined; one that cannot be opened is reported and left out. */
     synchronized void openAll() throws IOException {
-        notTakenOver.putAll(new Takeover(
-                        options.node().storage(),
-                        options.snapshots(),
-                        ledgers,
-                        options.node().provider())
-                .copyChains());
+        notTakenOver.putAll(
+                new Takeover(options.node().storage(), options.snapshots(), ledgers, validation).copyChains());
         Queue<ChannelId> left = new ConcurrentLinkedQueue<>(ledgers.joined());
         CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(() -> openEach(left), control))
                         .limit(LANES)
@@ -217,7 +213,7 @@ final class NodeChannels implements ChannelAdministration {
                     if (ledgers.contains(channel)) {
                         ledgers.rejoin(channel, snapshot.metadata().last());
                     } else {
-                        ledgers.create(snapshot, options.node().provider());
+                        ledgers.create(snapshot, validation);
                     }
                 }))
                 .then(this::openJoined);

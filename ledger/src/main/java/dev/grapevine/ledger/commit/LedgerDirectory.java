@@ -3,7 +3,6 @@ package dev.grapevine.ledger.commit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -13,13 +12,13 @@ import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.snapshot.SnapshotLoader;
-import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -106,16 +105,17 @@ public final class LedgerDirectory implements AutoCloseable {
      * Makes a ledger that goes on behind a snapshot. A crash leaves either the whole ledger or nothing. Takes minutes if the
      * snapshot is large; an interrupt ends it.
      *
-     * @param provider what the channel's signatures will be checked with
+     * @param validation how the channel's blocks will be validated
      * @throws dev.grapevine.ledger.snapshot.InvalidSnapshotException if the snapshot's content is malformed
      * @throws IllegalStateException if there is a ledger of this channel already
      */
-    public void create(Snapshot snapshot, SignatureProvider provider) throws IOException {
+    public void create(Snapshot snapshot, ValidationSettings validation) throws IOException {
         ChannelId channel = snapshot.metadata().channel();
         LastBlock last = snapshot.metadata().last();
         create(channel, store -> {
             store.begin(last);
-            SnapshotLoader.load(snapshot, new RocksStateStore(store), provider);
+            ChannelStores stores = ChannelStores.open(channel, store, validation, Meters.NONE, Instant::now);
+            SnapshotLoader.load(snapshot, stores.state(), validation.provider());
         });
         LOG.info("created the ledger of channel {} with a snapshot after block {}", channel, last.number());
     }

@@ -150,10 +150,14 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     }
 
     private void recover() {
-        store.reopen();
-        chain.recover();
-        if (validation != null) {
-            validation.recover();
+        Runnable reopening = () -> {
+            store.reopen();
+            chain.recover();
+        };
+        if (validation == null) {
+            reopening.run();
+        } else {
+            validation.recover(reopening);
         }
     }
 

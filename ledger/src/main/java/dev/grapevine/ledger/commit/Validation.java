@@ -15,7 +15,6 @@ import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.CurrentState;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
@@ -59,7 +58,7 @@ final class Validation implements BlockWriter {
     private final BlockStore chain;
     private final ValidationSettings settings;
     private final @Nullable PrivateTables privateTables;
-    private volatile RocksStateStore state;
+    private final RocksStateStore state;
     private final ClaimComparison claims;
     private final TransactionCounts counts;
     private final Consumer<List<ValidatedBlock>> listener;
@@ -85,29 +84,22 @@ final class Validation implements BlockWriter {
         this.channel = channel;
         this.chain = chain;
         this.settings = settings;
-        PrivateDataSettings privately = settings.privateData();
-        this.privateTables = privately == null ? null : new PrivateTables(channel, chain, privately, meters, clock);
-        this.state = openState();
+        ChannelStores stores = ChannelStores.open(channel, chain, settings, meters, clock);
+        this.state = stores.state();
+        this.privateTables = stores.privateTables();
         this.listener = listener;
         this.judged = chain.judgedHeight();
         this.validator = begin();
         this.backlog = new ValidationRun(validator, settings.workers());
     }
 
-    /** Goes on with what is on the disk, after the chain's store was opened anew. */
-    void recover() {
-        if (privateTables != null) {
-            privateTables.count();
-        }
-        state = openState();
+    /** Runs the reopening of the database, and resumes with what is on the disk. */
+    void recover(Runnable reopening) {
+        state.reopen(reopening);
         judged = chain.judgedHeight();
         decided.clear();
         validator = begin();
         backlog = new ValidationRun(validator, settings.workers());
-    }
-
-    private RocksStateStore openState() {
-        return privateTables == null ? new RocksStateStore(chain) : new RocksStateStore(chain, privateTables::commit);
     }
 
     private BlockValidator begin() {

@@ -83,6 +83,11 @@ public final class SnapshotExport implements AutoCloseable {
     private Path write(ChannelId channel, long block, Path copy) throws IOException {
         try (BlockStore chain = BlockStore.open(channel, copy);
                 StoreView view = new RocksStateStore(chain).view()) {
+            long height = view.savepoint().height();
+            if (height != block + 1) {
+                // A peer that joined with such a snapshot would validate blocks against the wrong state, and fork.
+                throw new IOException("the copy of the ledger holds the state after block " + (height - 1));
+            }
             LastBlock last = chain.lastBlock(block);
             return folders.write(channel, block, folder -> SnapshotWriter.write(folder, channel, last, view));
         }

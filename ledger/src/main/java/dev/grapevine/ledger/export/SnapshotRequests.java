@@ -78,6 +78,11 @@ public final class SnapshotRequests {
         if (pending.contains(last) && !Files.exists(copy(last))) {
             take(last);
         }
+        if (height > 0) {
+            List.copyOf(pending.headSet(last)).stream()
+                    .filter(block -> !Files.exists(copy(block)))
+                    .forEach(this::giveUp);
+        }
     }
 
     private void take(long block) {
@@ -85,9 +90,17 @@ public final class SnapshotRequests {
             chain.copyTo(copy(block));
             export(block);
         } catch (RuntimeException e) {
-            LOG.error("no snapshot of {} is taken after block {}", channel, Long.toUnsignedString(block), e);
-            forget(block);
+            // The request stays: after a disk error the ledger resumes at this block or before it.
+            LOG.warn("the ledger of {} cannot be copied for the snapshot after block {}", channel, block, e);
         }
+    }
+
+    private void giveUp(long block) {
+        LOG.error(
+                "no snapshot of {} is taken after block {}: later blocks are committed; request a new one",
+                channel,
+                block);
+        forget(block);
     }
 
     private void export(long block) {
@@ -132,6 +145,10 @@ public final class SnapshotRequests {
             }
             pending.add(wanted);
             committed(last + 1);
+            if (wanted == last && !Files.exists(copy(last))) {
+                forget(last);
+                return Verdict.rejected("not-noted", "the ledger cannot be copied; the peer's log has the cause");
+            }
             return Verdict.accepted(wanted);
         });
     }

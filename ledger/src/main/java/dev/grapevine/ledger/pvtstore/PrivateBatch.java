@@ -11,6 +11,7 @@ import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.StateWrite;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,15 +35,17 @@ final class PrivateBatch {
 
     final RocksTables open;
     final WriteBatch batch;
+    private final StateWrite stateWrite;
     private final MissingCounts counts;
     /** The notes that this batch has changed, which the database does not show yet. */
     private final Map<SetId, Optional<MissingNote>> notes = new HashMap<>();
 
     private final Set<SetId> removed = new HashSet<>();
 
-    PrivateBatch(RocksTables open, WriteBatch batch, MissingCounts counts) {
-        this.open = open;
-        this.batch = batch;
+    PrivateBatch(StateWrite stateWrite, MissingCounts counts) {
+        this.stateWrite = stateWrite;
+        this.open = stateWrite.open();
+        this.batch = stateWrite.batch();
         this.counts = counts;
     }
 
@@ -133,6 +136,7 @@ final class PrivateBatch {
                         open.of(Table.PRIVATE_KEYS),
                         StateKeys.entry(collection, write.keyHash()),
                         PrivateRows.value(write.key(), write.value()));
+                stateWrite.reportPrivate(collection, write.key(), write.value());
                 keys.add(write.key());
             }
         }
@@ -145,6 +149,7 @@ final class PrivateBatch {
         byte[] row = TableRows.get(open, Table.PRIVATE_KEYS, key);
         if (row != null) {
             batch.delete(open.of(Table.PRIVATE_KEYS), key);
+            stateWrite.reportPrivate(collection, PrivateRows.keyOf(row), ByteString.EMPTY);
         }
         return Optional.ofNullable(row).map(PrivateRows::keyOf);
     }

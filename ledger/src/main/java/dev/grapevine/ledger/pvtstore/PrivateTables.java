@@ -6,9 +6,11 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
-import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.ledger.statedb.StateParticipant;
+import dev.grapevine.ledger.statedb.StateWrite;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -20,15 +22,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The tables of one channel's private data, with what all their writers share. Writers hold the state's lock of commits. */
-public final class PrivateTables {
+public final class PrivateTables implements StateParticipant {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateTables.class);
 
     final ChannelId channel;
+    final RocksStateStore state;
     final BlockStore chain;
     final PrivateDataSettings settings;
     final TransientStore pushed;
@@ -40,19 +42,24 @@ public final class PrivateTables {
 
     /** The tables of a peer, which keeps the collections that name its organisation. */
     public PrivateTables(
-            ChannelId channel, BlockStore chain, PrivateDataSettings settings, Meters meters, Supplier<Instant> clock) {
-        this(channel, chain, settings, meters, clock, collection -> collection.names(settings.organisation()));
+            ChannelId channel,
+            RocksStateStore state,
+            PrivateDataSettings settings,
+            Meters meters,
+            Supplier<Instant> clock) {
+        this(channel, state, settings, meters, clock, collection -> collection.names(settings.organisation()));
     }
 
     PrivateTables(
             ChannelId channel,
-            BlockStore chain,
+            RocksStateStore state,
             PrivateDataSettings settings,
             Meters meters,
             Supplier<Instant> clock,
             Predicate<Definition.Collection> kept) {
         this.channel = channel;
-        this.chain = chain;
+        this.state = state;
+        this.chain = state.chain();
         this.settings = settings;
         this.kept = kept;
         this.clock = clock;
@@ -61,8 +68,12 @@ public final class PrivateTables {
         count();
     }
 
-    /** Counts the rows, after the chain's store was opened. */
-    public void count() {
+    @Override
+    public void reopened() {
+        count();
+    }
+
+    private void count() {
         pushed.count();
         counts.clear();
         chain.run(open -> {
@@ -101,8 +112,12 @@ public final class PrivateTables {
     }
 
     /** Adds to a block's batch what becomes of private data with the block. */
-    public void commit(RocksTables open, WriteBatch batch, ValidatedBlock block) throws RocksDBException {
-        new PrivateCommit(this, new PrivateBatch(open, batch, counts), block).add();
+    @Override
+    public void follow(StateWrite write) throws RocksDBException {
+        Optional<ValidatedBlock> block = write.block();
+        if (block.isPresent()) {
+            new PrivateCommit(this, new PrivateBatch(write, counts), block.get()).add();
+        }
     }
 
     /** A change of private data apart from a block. */
@@ -111,7 +126,7 @@ public final class PrivateTables {
     }
 
     void write(Change change) {
-        chain.write((open, batch) -> change.add(new PrivateBatch(open, batch, counts)));
+        state.write(write -> change.add(new PrivateBatch(write, counts)));
     }
 
     Optional<MissingNote> note(SetId set) {

@@ -2,7 +2,6 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -18,8 +17,6 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,16 +45,15 @@ public final class ReplayedPrivateData implements AutoCloseable {
 
     /** An empty state in a new temporary folder, which only its owner may read. */
     public ReplayedPrivateData(ChannelId channel) throws IOException {
-        Path folder = Files.createTempDirectory("grapevine-state");
-        BlockStore chain = BlockStore.open(channel, folder.resolve("chain"));
+        this.store = RocksStateStore.temporary(channel);
         this.tables = new PrivateTables(
                 channel,
-                chain,
+                store,
                 new PrivateDataSettings(new MspId("replay"), Integer.MAX_VALUE),
                 Meters.NONE,
                 Instant::now,
                 collection -> true);
-        this.store = new RocksStateStore(chain, tables::commit, folder);
+        store.register(tables);
     }
 
     /** The state to commit blocks to. */

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.statedb;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -31,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
@@ -40,13 +42,15 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The world state and its indexes in the database of the chain, so that a block, its verdict and all that follows from it are written
  * at once. A commit is not durable before {@link BlockStore#sync}.
+ *
+ * <p>A channel has one such object for as long as its ledger is open. It survives a {@linkplain #reopen reopening} of the database, so its
+ * users may hold it.
  */
 public final class RocksStateStore implements StateStore {
     private static final Logger LOG = LoggerFactory.getLogger(RocksStateStore.class);
@@ -65,36 +69,29 @@ public final class RocksStateStore implements StateStore {
     private final Lock commits = new ReentrantLock();
 
     private final SnapshotHeights snapshotHeights = new SnapshotHeights();
-    private final Companion companion;
+    private final List<StateParticipant> participants = new CopyOnWriteArrayList<>();
 
     private volatile LongConsumer onCommit = height -> {};
-    private volatile Savepoint savepoint;
+    private volatile Savepoint savepoint = Savepoint.NONE;
     private volatile Object build = new Object();
 
-    /** Adds further effects of a block to the block's batch. */
-    public interface Companion {
-        void add(RocksTables open, WriteBatch batch, ValidatedBlock block) throws RocksDBException;
-    }
-
     /** The state of a ledger that keeps its blocks. */
-    public RocksStateStore(BlockStore chain, Companion companion) {
-        this(chain, companion, null);
-    }
-
-    /** The state of a ledger that keeps no private data. */
     public RocksStateStore(BlockStore chain) {
-        this(chain, (open, batch, block) -> {});
+        this(chain, null);
     }
 
-    /** @param folder is removed with the state; null for the state of a ledger */
-    public RocksStateStore(BlockStore chain, Companion companion, @Nullable Path folder) {
+    private RocksStateStore(BlockStore chain, @Nullable Path folder) {
         this.chain = chain;
-        this.companion = companion;
         this.folder = folder;
-        this.savepoint = chain.use(open -> {
-            withMetadata.addAll(StateNotes.metadataUsers(open));
-            return StateNotes.savepoint(open);
-        });
+        readNotes();
+    }
+
+    private void readNotes() {
+        Set<ByteString> users = chain.use(StateNotes::metadataUsers);
+        // A user whose note was lost must go, or the block that is committed again would not write the note.
+        withMetadata.retainAll(users);
+        withMetadata.addAll(users);
+        savepoint = chain.use(StateNotes::savepoint);
     }
 
     /**
@@ -103,8 +100,28 @@ public final class RocksStateStore implements StateStore {
      */
     public static RocksStateStore temporary(ChannelId channel) throws IOException {
         Path folder = Files.createTempDirectory("grapevine-state");
-        return new RocksStateStore(
-                BlockStore.open(channel, folder.resolve("chain")), (open, batch, block) -> {}, folder);
+        return new RocksStateStore(BlockStore.open(channel, folder.resolve("chain")), folder);
+    }
+
+    /** The block store, whose database holds this state too. */
+    public BlockStore chain() {
+        return chain;
+    }
+
+    /** Adds a participant behind those that are there. Call this before the first write. */
+    public void register(StateParticipant participant) {
+        participants.add(participant);
+    }
+
+    /** Runs the reopening of the database and resumes with what is on the disk. No write comes between the two. */
+    public void reopen(Runnable reopening) {
+        exclusively(() -> {
+            reopening.run();
+            readNotes();
+            build = new Object();
+            participants.forEach(StateParticipant::reopened);
+            onCommit.accept(savepoint.height());
+        });
     }
 
     @Override
@@ -167,20 +184,40 @@ public final class RocksStateStore implements StateStore {
         }
     }
 
-    /** Sets who is told after each commit, and before the next, how many blocks are worked in. */
+    private void exclusively(Runnable action) {
+        betweenCommits(() -> {
+            action.run();
+            return true;
+        });
+    }
+
+    /** Sets the listener that gets the state's height after each commit and each reopening, before the next commit. */
     public void onCommit(LongConsumer listener) {
         this.onCommit = listener;
     }
 
     @Override
     public void commit(ValidatedBlock block) {
-        commits.lock();
-        try {
+        exclusively(() -> {
             work(block);
             onCommit.accept(block.number() + 1);
-        } finally {
-            commits.unlock();
-        }
+        });
+    }
+
+    /** Writes a change that belongs to no block, such as late private data, between two commits. It is not durable before a sync. */
+    public void write(StateParticipant author) {
+        exclusively(() -> chain.write(withParticipants(author)));
+    }
+
+    /** Every write of the state goes through here. */
+    private ChannelDatabase.Change withParticipants(StateParticipant author) {
+        return (open, batch) -> {
+            StateWrite write = new StateWrite(open, batch);
+            author.follow(write);
+            for (StateParticipant participant : participants) {
+                participant.follow(write);
+            }
+        };
     }
 
     private void work(ValidatedBlock block) {
@@ -188,8 +225,8 @@ public final class RocksStateStore implements StateStore {
         Set<ByteString> users = newMetadataUsers(block.updates());
         // Before the write, after which a snapshot may show the keys at any moment. A chaincode too many does no harm.
         withMetadata.addAll(users);
-        chain.write(block.block(), folder == null, block.transactionIds(), (open, batch) -> {
-            StateBatch changes = new StateBatch(open, batch);
+        chain.write(block.block(), folder == null, block.transactionIds(), withParticipants(write -> {
+            StateBatch changes = new StateBatch(write);
             changes.add(block);
             for (Expiry expiry : over) {
                 changes.remove(expiry);
@@ -197,8 +234,7 @@ public final class RocksStateStore implements StateStore {
             for (ByteString user : users) {
                 changes.addMetadataUser(user);
             }
-            companion.add(open, batch, block);
-        });
+        }));
         savepoint = new Savepoint(block.number() + 1, block.commitHash());
     }
 
@@ -220,8 +256,8 @@ public final class RocksStateStore implements StateStore {
         part.entries().stream()
                 .filter(next -> !next.entry().metadata().isEmpty())
                 .forEach(next -> users.add(Space.ofQualifiedName(next.space()).namespace()));
-        chain.write((open, batch) -> {
-            StateBatch changes = new StateBatch(open, batch);
+        write(write -> {
+            StateBatch changes = new StateBatch(write);
             changes.add(part);
             for (ByteString user : users) {
                 changes.addMetadataUser(user);
@@ -232,7 +268,7 @@ public final class RocksStateStore implements StateStore {
 
     @Override
     public void finishLoading(Savepoint last) {
-        chain.write((open, batch) -> new StateBatch(open, batch).set(last));
+        write(write -> new StateBatch(write).set(last));
         savepoint = last;
     }
 
@@ -276,13 +312,12 @@ public final class RocksStateStore implements StateStore {
      * @param from number of the first block whose verdict is not to be taken over
      */
     public void clear(long from) {
-        chain.write((open, batch) -> {
-            new StateBatch(open, batch).clear(withMetadata);
-            batch.put(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM, Keys.number(from));
+        exclusively(() -> {
+            write(write -> new StateBatch(write).clear(withMetadata, from));
+            withMetadata.clear();
+            savepoint = Savepoint.NONE;
+            build = new Object();
         });
-        withMetadata.clear();
-        savepoint = Savepoint.NONE;
-        build = new Object();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -25,16 +26,19 @@ final class StateBatch {
     /** No key begins with this: they begin with a small number or with text. */
     private static final byte[] BEHIND_ALL = {-1};
 
+    private final StateWrite write;
     private final RocksTables open;
     private final WriteBatch batch;
 
-    StateBatch(RocksTables open, WriteBatch batch) {
-        this.open = open;
-        this.batch = batch;
+    StateBatch(StateWrite write) {
+        this.write = write;
+        this.open = write.open();
+        this.batch = write.batch();
     }
 
     /** Adds everything but the block itself. */
     void add(ValidatedBlock block) throws RocksDBException {
+        write.commits(block);
         long number = block.number();
         for (var space : block.updates().spaces().entrySet()) {
             ByteString name = space.getKey().qualifiedName();
@@ -48,8 +52,8 @@ final class StateBatch {
         for (Expiry begun : block.expiries()) {
             batch.put(open.of(Table.EXPIRIES), StateKeys.expiry(begun), NOTHING);
         }
-        for (ValidatedBlock.HistoryEntry write : block.history()) {
-            byte[] place = StateKeys.history(write.space(), write.key(), new Height(number, write.transaction()));
+        for (ValidatedBlock.HistoryEntry written : block.history()) {
+            byte[] place = StateKeys.history(written.space(), written.key(), new Height(number, written.transaction()));
             batch.put(open.of(Table.HISTORY), place, NOTHING);
         }
         for (var change : block.collections()) {
@@ -76,6 +80,7 @@ final class StateBatch {
 
     /** Adds a part of a snapshot; its transactions have no place. */
     void add(SnapshotPart part) throws RocksDBException {
+        write.imports(part);
         for (var next : part.entries()) {
             add(StateKeys.entry(next.space(), next.key()), next.entry());
         }
@@ -107,8 +112,11 @@ final class StateBatch {
      * Removes everything that follows from blocks but their verdicts, which are replaced one by one, and the places of transactions.
      *
      * @param metadataUsers the chaincodes that have keys with metadata
+     * @param from number of the first block whose validation codes are not taken over
      */
-    void clear(Set<ByteString> metadataUsers) throws RocksDBException {
+    void clear(Set<ByteString> metadataUsers, long from) throws RocksDBException {
+        write.clears();
+        batch.put(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM, Keys.number(from));
         for (Table table : List.of(Table.STATE, Table.HISTORY, Table.EXPIRIES, Table.COLLECTIONS)) {
             batch.deleteRange(open.of(table), NOTHING, BEHIND_ALL);
         }

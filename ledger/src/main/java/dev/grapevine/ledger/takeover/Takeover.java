@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.takeover;
 
-import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param folder the {@code peer.fileSystemPath} of both
  * @param snapshots the {@code ledger.snapshots.rootDir} of both
- * @param provider what a channel's signatures will be checked with
+ * @param validation how the blocks of the channels will be validated
  */
-public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, SignatureProvider provider) {
+public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, ValidationSettings validation) {
     private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
     private static final long BYTES_BETWEEN_REPORTS = 256L << 20;
 
@@ -108,7 +108,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Sig
                         () -> new IOException(
                                 "it has no genesis block, as after joining with a snapshot. Have the Go peer"
                                         + " take a snapshot ('peer snapshot submitrequest') and start this node again, or join the channel anew"));
-        ledgers.create(Snapshot.open(newest), provider);
+        ledgers.create(Snapshot.open(newest), validation);
     }
 
     private Optional<Path> newestSnapshot(ChannelId channel) throws IOException {

@@ -26,6 +26,6 @@ final class JoiningProcess {
                 })
                 .start();
         LedgerDirectory.open(Path.of(arguments[0]), Meters.NONE)
-                .create(Snapshot.open(Path.of(arguments[1])), ValidatingLedgerTest.SETTINGS.provider());
+                .create(Snapshot.open(Path.of(arguments[1])), ValidatingLedgerTest.SETTINGS);
     }
 }

@@ -7,13 +7,16 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.export.SnapshotRequests;
+import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.snapshot.SnapshotMetadata;
 import dev.grapevine.ledger.snapshot.SnapshotWriter;
+import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
@@ -32,6 +35,8 @@ import org.hyperledger.fabric.protos.common.Payload;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger that was begun with a snapshot after block {@link RecordedChain#MIDDLE}. */
@@ -50,7 +55,7 @@ class LedgerOfSnapshotTest {
     @BeforeEach
     void create() throws Exception {
         directory = LedgerDirectory.open(root, Meters.NONE);
-        directory.create(Snapshot.open(RecordedChain.replayed().middle()), ValidatingLedgerTest.SETTINGS.provider());
+        directory.create(Snapshot.open(RecordedChain.replayed().middle()), ValidatingLedgerTest.SETTINGS);
         open();
     }
 
@@ -182,6 +187,46 @@ class LedgerOfSnapshotTest {
         assertThat(root.resolve("+snapshots/temp")).isEmptyDirectory();
     }
 
+    private Path database() {
+        return root.resolve(RecordedChain.CHANNEL.name()).resolve("chain");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void takesSnapshotsOfTheRightBlocksAfterTheDiskWasFull() throws Exception {
+        ChannelState heldSinceBefore = ledger.currentState();
+        snapshots().submit(FIRST + 2);
+        Path heightMark = ChannelFolders.heightMark(database());
+        Files.delete(heightMark);
+        Files.createSymbolicLink(heightMark, Path.of("/dev/full"));
+        assertThatThrownBy(() -> append(FIRST, FIRST + 1)).hasMessageContaining("No space left");
+        Files.delete(heightMark);
+
+        append(FIRST, FIRST + 5);
+
+        assertThat(snapshots().submit(0).value()).isEqualTo(FIRST + 4);
+        assertThat(heldSinceBefore.savepoint().height()).isEqualTo(FIRST + 5);
+        awaitSnapshots();
+        assertThat(taken(FIRST + 2).last().number()).isEqualTo(FIRST + 2);
+        assertThat(taken(FIRST + 4).commitHash())
+                .isEqualTo(heldSinceBefore.savepoint().commitHash());
+    }
+
+    @Test
+    void refusesToExportTheStateOfAnotherBlock() throws Exception {
+        append(FIRST, FIRST + 3);
+        ledger.close();
+        try (BlockStore later = BlockStore.open(RecordedChain.CHANNEL, database())) {
+            Path request = Files.createDirectories(later.requestedSnapshots().resolve(Long.toString(FIRST)));
+            later.copyTo(request.resolve("chain"));
+        }
+
+        open();
+        awaitSnapshots();
+
+        assertThat(root.resolve("+snapshots/completed/ledgerlab/" + FIRST)).doesNotExist();
+    }
+
     @Test
     void keepsRequestsForSnapshotsOverRestarts() throws Exception {
         snapshots().submit(FIRST + 1);
@@ -239,7 +284,7 @@ class LedgerOfSnapshotTest {
         Path other = root.resolve("other");
 
         try (LedgerDirectory empty = LedgerDirectory.open(other, Meters.NONE)) {
-            assertThatThrownBy(() -> empty.create(snapshot, ValidatingLedgerTest.SETTINGS.provider()))
+            assertThatThrownBy(() -> empty.create(snapshot, ValidatingLedgerTest.SETTINGS))
                     .hasMessageContaining("ends too early");
             assertThat(other).isEmptyDirectory();
         }

@@ -96,7 +96,7 @@ class StateCrashTest {
             LedgerDirectory directory = LedgerDirectory.open(root, Meters.NONE);
             if (!directory.contains(RecordedChain.CHANNEL)) {
                 assertThat(root).isEmptyDirectory();
-                directory.create(Snapshot.open(snapshot), ValidatingLedgerTest.SETTINGS.provider());
+                directory.create(Snapshot.open(snapshot), ValidatingLedgerTest.SETTINGS);
             }
             directory.close();
             compare(root, new Expected(folder.resolve("expected" + kill)), folder.resolve("found" + kill));

@@ -191,7 +191,7 @@ class OldSetsTest {
                 new PrivateDataChannel(other, new PrivateDataSettings(new MspId(ORG1), 1000), false)) {
             place = old.writeWithout("ours", whole);
             old.purge("ours", "k1");
-            old.chain.write((open, batch) -> MissingScan.order(new PrivateBatch(open, batch, new MissingCounts())));
+            old.store.write(write -> MissingScan.order(new PrivateBatch(write, new MissingCounts())));
             old.chain.sync();
         }
 

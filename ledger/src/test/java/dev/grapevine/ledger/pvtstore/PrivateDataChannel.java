@@ -90,8 +90,11 @@ final class PrivateDataChannel implements AutoCloseable {
     /** @param notes false for a ledger as the versions wrote it that kept no private data */
     PrivateDataChannel(Path folder, PrivateDataSettings settings, boolean notes) {
         chain = BlockStore.open(HandmadeChannel.NAME, folder.resolve("chain"));
-        PrivateTables tables = new PrivateTables(HandmadeChannel.NAME, chain, settings, meters, clock::wallTime);
-        store = notes ? new RocksStateStore(chain, tables::commit) : new RocksStateStore(chain);
+        store = new RocksStateStore(chain);
+        PrivateTables tables = new PrivateTables(HandmadeChannel.NAME, store, settings, meters, clock::wallTime);
+        if (notes) {
+            store.register(tables);
+        }
         channel = new HandmadeChannel(store, StateDatabase.LEVELDB);
         data = new ChannelPrivateData(
                 tables, () -> new CurrentState(store, channel.config(), null), this::height, clock);

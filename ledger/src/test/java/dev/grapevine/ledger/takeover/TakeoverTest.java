@@ -8,6 +8,8 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.RecordedNetwork;
@@ -51,7 +53,11 @@ class TakeoverTest {
     }
 
     private Map<ChannelId, String> takeOver() throws IOException {
-        return new Takeover(folder, folder.resolve("snapshots"), ledgers, SignatureProvider.bouncyCastle())
+        return new Takeover(
+                        folder,
+                        folder.resolve("snapshots"),
+                        ledgers,
+                        new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.bouncyCastle(), Runnable::run))
                 .copyChains();
     }
 

@@ -1,0 +1,110 @@
+package dev.grapevine.ledger.statedb;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.store.SnapshotPart;
+import dev.grapevine.ledger.store.StoreView;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.WriteBatch;
+
+/**
+ * One atomic write of the state, as its {@linkplain StateParticipant participants} see it. It commits a block, imports a part of a snapshot,
+ * clears the state for a rebuild, or amends the state between two blocks, as late private data does.
+ */
+public final class StateWrite {
+    private final RocksTables open;
+    private final WriteBatch batch;
+    private final Map<Space, Map<ByteString, ByteString>> privateValues = new HashMap<>();
+    private @Nullable ValidatedBlock block;
+    private List<StoreView.StateRecord> imported = List.of();
+    private boolean clears;
+
+    /**
+     * The value that a key has after the write.
+     *
+     * @param key the plain key, also in a collection
+     * @param value the plain value; empty if the key is deleted, purged or expired
+     */
+    public record Value(Space space, ByteString key, ByteString value) {
+        /** Leaves out the key and the value, which may be private. */
+        @Override
+        public String toString() {
+            return "a value in " + space;
+        }
+    }
+
+    StateWrite(RocksTables open, WriteBatch batch) {
+        this.open = open;
+        this.batch = batch;
+    }
+
+    void commits(ValidatedBlock committed) {
+        block = committed;
+    }
+
+    void imports(SnapshotPart part) {
+        imported = part.entries();
+    }
+
+    void clears() {
+        clears = true;
+    }
+
+    public RocksTables open() {
+        return open;
+    }
+
+    public WriteBatch batch() {
+        return batch;
+    }
+
+    /** The block that this write commits, if it commits one. */
+    public Optional<ValidatedBlock> block() {
+        return Optional.ofNullable(block);
+    }
+
+    /**
+     * Whether this write removes the whole state, after which all blocks are committed again. Private values stay in their table meanwhile,
+     * and are reported again with the blocks that wrote them.
+     */
+    public boolean isClearing() {
+        return clears;
+    }
+
+    /** Reports that this write stores a private value, or removes it if the value is empty. The last report for a key counts. */
+    public void reportPrivate(Space collection, ByteString key, ByteString value) {
+        privateValues.computeIfAbsent(collection, first -> new HashMap<>()).put(key, value);
+    }
+
+    /** The public and private values that this write changes in the wanted spaces, each key once. The hashes of collections are left out. */
+    public List<Value> values(Predicate<Space> wanted) {
+        List<Value> values = new ArrayList<>();
+        if (block != null) {
+            block.updates().spaces().forEach((space, entries) -> {
+                if (space.isPublic() && wanted.test(space)) {
+                    entries.forEach((key, entry) -> values.add(new Value(space, key, entry.value())));
+                }
+            });
+        }
+        for (StoreView.StateRecord record : imported) {
+            Space space = Space.ofQualifiedName(record.space());
+            if (space.isPublic() && wanted.test(space)) {
+                values.add(new Value(space, record.key(), record.entry().value()));
+            }
+        }
+        privateValues.forEach((space, keys) -> {
+            if (wanted.test(space)) {
+                keys.forEach((key, value) -> values.add(new Value(space, key, value)));
+            }
+        });
+        return values;
+    }
+}
