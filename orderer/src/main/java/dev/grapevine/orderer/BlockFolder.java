@@ -3,7 +3,7 @@ package dev.grapevine.orderer;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.node.storage.DurableFile;
+import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;

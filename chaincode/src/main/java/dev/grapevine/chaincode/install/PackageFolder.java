@@ -3,15 +3,12 @@ package dev.grapevine.chaincode.install;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -76,7 +73,7 @@ public final class PackageFolder implements InstalledPackages {
         return ids;
     }
 
-    private synchronized void list() {
+    private void list() {
         ids = files.keySet().stream().map(PackageId::new).toList();
     }
 
@@ -94,38 +91,19 @@ public final class PackageFolder implements InstalledPackages {
     }
 
     @Override
-    public void add(ChaincodePackage installed) {
+    public synchronized void add(ChaincodePackage installed) {
         String id = installed.id().text();
         int middle = id.lastIndexOf(':');
         Path file = folder.resolve(id.substring(0, middle) + "." + id.substring(middle + 1) + ".tar.gz");
-        Path unfinished = folder.resolve(file.getFileName() + ".new");
         try {
-            try (FileChannel channel = FileChannel.open(
-                    unfinished,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.TRUNCATE_EXISTING)) {
-                keepToOwner(unfinished);
-                for (var part : installed.file().asReadOnlyByteBufferList()) {
-                    while (part.hasRemaining()) {
-                        channel.write(part);
-                    }
-                }
-                channel.force(true);
-            }
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            // Only the owner can read the file, since a package may hold the key with which the peer calls its
+            // chaincode.
+            new DurableFile(file).replace(installed.file().toByteArray());
         } catch (IOException e) {
             throw new EndorsementException("could not save the chaincode package in " + folder + ": " + e.getMessage());
         }
         files.put(id, file);
         list();
         whenAdded.run();
-    }
-
-    /** A package may hold the private key with which this peer calls the chaincode. */
-    private static void keepToOwner(Path file) throws IOException {
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        }
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.node.storage;
 import com.google.protobuf.ByteString;
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.data.Scope;
+import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.DataEntries;

@@ -1,6 +1,7 @@
 package dev.grapevine.node.storage;
 
 import dev.grapevine.discovery.IncarnationStore;
+import dev.grapevine.proto.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,7 @@ package dev.grapevine.node.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.discovery.MembershipSnapshotStore;
+import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.storage.SavedMembership;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.grapevine.node.storage;
+package dev.grapevine.proto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
