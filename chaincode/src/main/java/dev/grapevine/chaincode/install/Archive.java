@@ -1,112 +1,173 @@
 package dev.grapevine.chaincode.install;
 
 import com.google.protobuf.ByteString;
-import java.io.DataInputStream;
-import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads files out of a tar archive that is compressed with gzip. The archive comes over the network, so the work is bounded, and memory is
- * spent on the wanted files only.
+ * Reads the gzipped tar archives of chaincode packages. They come over the network, so the work is bounded, memory is spent on the wanted
+ * files only, and an archive with links or devices is refused.
  */
 public final class Archive {
-    private static final int BLOCK = 512;
-    private static final int MAX_ENTRIES = 10_000;
-    private static final long MAX_BYTES = 100L << 20;
+    private record Limits(int entries, long bytes) {}
 
-    /** The wanted files are small or compressed themselves, so together they are at most so much larger than their archive. */
+    /** The package itself has two files, and arrives in one gRPC message. */
+    private static final Limits PACKAGE = new Limits(10_000, 100L << 20);
+
+    /** The limits of {@code code.tar.gz} leave room for vendored Go modules and for {@code node_modules}. */
+    private static final Limits CODE = new Limits(500_000, 2L << 30);
+
+    /** The wanted files are small or compressed themselves, so together they exceed twice the archive's size by this much at most. */
     private static final int MAX_GROWTH = 1 << 20;
 
-    private static final int NAME_LENGTH = 100;
-    private static final int SIZE = 124;
-    private static final int SIZE_LENGTH = 12;
-    private static final int TYPE = 156;
-    private static final int MAGIC = 257;
-    private static final int PREFIX = 345;
-    private static final int PREFIX_LENGTH = 155;
-
-    /** The types of entries that are no files themselves: extended headers, long names and folders. */
-    private static final String NO_FILES = "xgL5";
+    /** Takes the regular files and directories of an archive in their order. */
+    @FunctionalInterface
+    private interface Visitor {
+        void visit(TarArchiveEntry entry, InputStream content) throws IOException;
+    }
 
     private Archive() {}
 
-    /** The file of a name, which may have {@code ./} in front. */
-    public static Optional<ByteString> find(ByteString compressed, String name) throws IOException {
-        return files(compressed, Set.of(name, "./" + name)).values().stream().findFirst();
+    /** The named files of a package, as far as it has them. */
+    static SortedMap<String, ByteString> ofPackage(ByteString file, Set<String> names) throws IOException {
+        return collect(file, PACKAGE, name -> Optional.of(name).filter(names::contains));
     }
 
-    /** The wanted files that the archive has, by name. Links and devices are refused. */
-    static Map<String, ByteString> files(ByteString compressed, Set<String> wanted) throws IOException {
-        Map<String, ByteString> files = new LinkedHashMap<>();
-        try (DataInputStream archive = new DataInputStream(new GZIPInputStream(compressed.newInput()))) {
-            long left = MAX_BYTES;
-            long room = 2L * compressed.size() + MAX_GROWTH;
-            byte[] header = new byte[BLOCK];
-            for (int entries = 1; readHeader(archive, header); entries++) {
-                long size = size(header);
-                boolean keep = isFile(header) && wanted.contains(name(header));
-                left -= size;
-                room -= keep ? size : 0;
-                if (left < 0 || room < 0 || entries > MAX_ENTRIES) {
-                    throw new IOException("at '" + name(header) + "' the archive unpacks to more than a package may: "
-                            + MAX_ENTRIES + " entries, " + MAX_BYTES
-                            + " bytes, and for the files that are read twice the archive's size");
+    /** A file of {@code code.tar.gz}. Its name in the archive may have {@code ./} in front. */
+    public static Optional<ByteString> find(ByteString code, String wanted) throws IOException {
+        return Optional.ofNullable(
+                collect(code, CODE, name -> Optional.of(plain(name)).filter(wanted::equals))
+                        .get(wanted));
+    }
+
+    /**
+     * The files of {@code code.tar.gz} below a directory, by their paths relative to it.
+     *
+     * @param directory with a slash at its end
+     */
+    public static SortedMap<String, ByteString> below(ByteString code, String directory) throws IOException {
+        return collect(
+                code,
+                CODE,
+                name -> Optional.of(plain(name))
+                        .filter(path -> path.startsWith(directory))
+                        .map(path -> path.substring(directory.length())));
+    }
+
+    private static String plain(String name) {
+        return name.startsWith("./") ? name.substring(2) : name;
+    }
+
+    /** @param keys gives the key in the result for the name of a wanted file */
+    private static SortedMap<String, ByteString> collect(
+            ByteString compressed, Limits limits, Function<String, Optional<String>> keys) throws IOException {
+        SortedMap<String, ByteString> files = new TreeMap<>();
+        long[] room = {2L * compressed.size() + MAX_GROWTH};
+        read(compressed, limits, (entry, content) -> {
+            Optional<String> key = entry.isDirectory() ? Optional.empty() : keys.apply(entry.getName());
+            if (key.isPresent()) {
+                room[0] -= entry.getSize() + key.get().length();
+                if (room[0] < 0) {
+                    throw tooLarge(entry, "twice the archive's size for the files that the peer reads");
                 }
-                if (keep) {
-                    byte[] content = new byte[(int) size];
-                    archive.readFully(content);
-                    files.put(name(header), ByteString.copyFrom(content));
-                }
-                archive.skipNBytes((keep ? 0 : size) + (BLOCK - size % BLOCK) % BLOCK);
+                files.put(key.get(), ByteString.readFrom(content));
             }
-        } catch (EOFException e) {
-            throw new IOException("the archive ends in the middle of a file", e);
-        }
+        });
         return files;
     }
 
-    private static boolean readHeader(InputStream archive, byte[] header) throws IOException {
-        int read = archive.readNBytes(header, 0, BLOCK);
-        if (read != 0 && read != BLOCK) {
-            throw new EOFException();
+    private static void read(ByteString compressed, Limits limits, Visitor visitor) throws IOException {
+        HeaderLimit headers = new HeaderLimit(new GZIPInputStream(compressed.newInput()));
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(headers, StandardCharsets.UTF_8.name())) {
+            long bytes = 0;
+            int entries = 0;
+            for (TarArchiveEntry entry = headers.next(tar); entry != null; entry = headers.next(tar)) {
+                entries++;
+                bytes += Math.min(entry.getSize(), limits.bytes() + 1);
+                if (entries > limits.entries() || bytes + headers.extended > limits.bytes()) {
+                    throw tooLarge(entry, limits.entries() + " entries and " + (limits.bytes() >> 20) + " MiB");
+                }
+                if (!isFileOrDirectory(entry)) {
+                    throw new IOException("'" + entry.getName() + "' is no regular file");
+                }
+                visitor.visit(entry, tar);
+                tar.transferTo(OutputStream.nullOutputStream());
+            }
         }
-        return read == BLOCK && header[0] != 0;
     }
 
-    private static long size(byte[] header) throws IOException {
-        String octal = text(header, SIZE, SIZE_LENGTH).trim();
-        if (!octal.matches("[0-7]+")) {
-            throw new IOException("it is no tar archive");
-        }
-        return Long.parseLong(octal, 8);
+    /** {@link TarArchiveEntry#isFile} is true of links and devices, too. */
+    private static boolean isFileOrDirectory(TarArchiveEntry entry) {
+        byte type = entry.getLinkFlag();
+        return type == TarConstants.LF_DIR
+                ? entry.getSize() == 0
+                : (type == TarConstants.LF_NORMAL || type == TarConstants.LF_OLDNORM) && !entry.isSparse();
     }
 
-    private static boolean isFile(byte[] header) throws IOException {
-        boolean regular = header[TYPE] == '0' || header[TYPE] == 0;
-        if (!regular && NO_FILES.indexOf(header[TYPE]) < 0) {
-            throw new IOException("'" + name(header) + "' is no regular file");
-        }
-        return regular;
+    private static IOException tooLarge(TarArchiveEntry entry, String limit) {
+        return new IOException("at '" + entry.getName() + "' the archive unpacks to more than a package may: " + limit);
     }
 
-    private static String name(byte[] header) {
-        String prefix = text(header, PREFIX, PREFIX_LENGTH);
-        String name = text(header, 0, NAME_LENGTH);
-        return prefix.isEmpty() || !text(header, MAGIC, 6).equals("ustar") ? name : prefix + "/" + name;
-    }
+    /** Bounds the long names and extended headers of one entry, which the library holds in memory and reads recursively. */
+    private static final class HeaderLimit extends FilterInputStream {
+        private static final int MAX_BYTES = 128 << 10;
 
-    private static String text(byte[] header, int start, int length) {
-        int end = start;
-        while (end < start + length && header[end] != 0) {
-            end++;
+        /** Two records: the padding of the previous entry, and the header itself. */
+        private static final int USUAL_BYTES = 2 * TarConstants.DEFAULT_RCDSIZE;
+
+        /** The bytes of all extended headers so far, which count towards the size of the archive. */
+        long extended;
+
+        private long left = Long.MAX_VALUE;
+
+        HeaderLimit(InputStream tar) {
+            super(tar);
         }
-        return new String(header, start, end - start, StandardCharsets.UTF_8);
+
+        @Nullable
+        TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
+            left = MAX_BYTES;
+            try {
+                return tar.getNextEntry();
+            } catch (IOException | RuntimeException e) {
+                throw new IOException("it is no tar archive: " + e.getMessage(), e);
+            } finally {
+                extended += Math.max(0, MAX_BYTES - left - USUAL_BYTES);
+                left = Long.MAX_VALUE;
+            }
+        }
+
+        @Override
+        public int read() throws IOException {
+            charge(1);
+            return in.read();
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = in.read(buffer, offset, length);
+            charge(Math.max(0, count));
+            return count;
+        }
+
+        private void charge(int bytes) throws IOException {
+            left -= bytes;
+            if (left < 0) {
+                throw new IOException("the headers of an entry exceed " + (MAX_BYTES >> 10) + " KiB");
+            }
+        }
     }
 }

@@ -36,7 +36,7 @@ public record ChaincodePackage(String label, String type, ByteString code, ByteS
      */
     public static ChaincodePackage read(ByteString file) {
         try {
-            Map<String, ByteString> files = Archive.files(file, Set.of(METADATA, CODE));
+            Map<String, ByteString> files = Archive.ofPackage(file, Set.of(METADATA, CODE));
             Metadata metadata = Metadata.read(part(files, METADATA));
             if (!LABEL.matcher(metadata.label()).matches()) {
                 throw new IOException("invalid label '" + metadata.label()
