@@ -16,7 +16,6 @@ import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
-import dev.grapevine.peer.replication.StoredPrivateData;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
@@ -269,7 +268,8 @@ final class NodeChannels implements ChannelAdministration {
             return Verdict.rejected(settings.rejection());
         }
         ServedChannel served = new ServedChannel(ledger, services, trust.crypto(), access);
-        calls.await(() -> node.join(settings.value(), ledger, new StoredPrivateData(ledger, loop)));
+        calls.await(
+                () -> node.join(settings.value(), ledger, ledger.privateData().orElseThrow()));
         open.add(served);
         whenOpened.accept(served);
         PrivateDataTakeover.start(options.node().storage(), ledger, loop, services);

@@ -76,7 +76,7 @@ record PeerServices(
                 resources,
                 meters,
                 metrics,
-                new EndorsedPrivateData(administration, node, runtime.loop(), self.pkiId())::secure,
+                new EndorsedPrivateData(node, runtime.loop())::secure,
                 (channel, here) -> runtime.loop()
                         .execute(() -> node.channel(channel).ifPresent(joined -> joined.updateChaincodes(here))));
         HostedChaincodes chaincodes = new HostedChaincodes(host, administration.open(), access);

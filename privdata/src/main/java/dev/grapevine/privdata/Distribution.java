@@ -3,10 +3,13 @@ package dev.grapevine.privdata;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.discovery.PeerSelection;
+import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,15 +26,17 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
  * Gives the private data of a transaction to other members before its endorsement leaves this peer: were it here alone, it could be lost. On the loop
  * only.
  */
-public final class Distribution {
+final class Distribution {
     /** As long as Go peers wait for an acknowledgement. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final PrivateDataContext context;
+    private final PrivateLedger ledger;
     private final ChannelMembers members;
 
-    Distribution(PrivateDataContext context, ChannelMembers members) {
+    Distribution(PrivateDataContext context, PrivateLedger ledger, ChannelMembers members) {
         this.context = context;
+        this.ledger = ledger;
         this.members = members;
     }
 
@@ -51,12 +56,27 @@ public final class Distribution {
     }
 
     /**
-     * Sends all write sets at once, each to as many members as its collection demands. Nothing is sent if one of the collections has too few
-     * members in reach.
+     * Pushes the write sets and then stores them here, so that an endorsement which fails for want of copies leaves nothing on this peer.
      *
-     * @param done told once all receivers have acknowledged or timed out, with the reason if a write set has too few copies
+     * @param done told when all copies exist, or why they cannot be made
      */
-    public void distribute(List<PrivateWriteSet> sets, Consumer<Optional<Rejection>> done) {
+    void distribute(List<PrivateWriteSet> sets, Consumer<Optional<Rejection>> done) {
+        push(sets, fault -> fault.ifPresentOrElse(why -> done.accept(fault), () -> forAll(sets, this::keep, done)));
+    }
+
+    private void keep(PrivateWriteSet set, Consumer<Optional<Rejection>> done) {
+        context.<Verdict<Kept>>call(answer -> ledger.keepEndorsed(set, answer), (verdict, failure) -> {
+            if (verdict == null) {
+                done.accept(
+                        Optional.of(new Rejection("private-data-not-stored", "it could not be stored: " + failure)));
+            } else {
+                done.accept(verdict.isAccepted() ? Optional.empty() : Optional.of(verdict.rejection()));
+            }
+        });
+    }
+
+    /** Sends all write sets at once. Nothing is sent if one of the collections has too few members in reach. */
+    private void push(List<PrivateWriteSet> sets, Consumer<Optional<Rejection>> done) {
         List<Member> all = members.all();
         context.workers().submit(() -> plan(sets, all), (pushes, failure) -> {
             if (pushes == null) {

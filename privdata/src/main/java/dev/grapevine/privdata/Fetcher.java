@@ -5,9 +5,11 @@ import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.PeerSelection;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Call;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +20,7 @@ import java.util.stream.Collectors;
  * Asks other peers for the sets that this peer lacks, from the verification of their block until they are here or have expired. No commit
  * waits for it.
  */
-final class Fetcher implements PrivateLedger.Listener {
+final class Fetcher {
     /** While sets are missing, this is how soon a peer that has appeared is noticed. */
     private static final long LOOK = Duration.ofSeconds(2).toNanos();
     /** Bytes of verified blocks, with their private data, that may wait for the ledger's look. The sets of further blocks are asked for after the commit. */
@@ -77,10 +79,8 @@ final class Fetcher implements PrivateLedger.Listener {
         if (!attached.isEmpty()) {
             attaching.add(number);
         }
-        Call.<List<WantedSet>>make(
-                context.scheduler()::execute,
-                answer -> ledger.prepare(block.block(), attached, sender, answer),
-                (sets, failure) -> {
+        context.<List<MissingSet>>call(
+                answer -> ledger.prepare(block.block(), attached, sender, answer), (sets, failure) -> {
                     preparing -= charge;
                     context.waiting().release(bytes);
                     boolean wasAttaching = !attached.isEmpty() && attaching.remove(number);
@@ -101,20 +101,17 @@ final class Fetcher implements PrivateLedger.Listener {
         wants.committed(block);
     }
 
-    @Override
-    public void missing(List<WantedSet> sets) {
+    void missing(List<MissingSet> sets) {
         long now = context.scheduler().nanoTime();
         sets.forEach(set -> wants.addNew(set, now).committed = true);
         askSoon();
     }
 
-    @Override
-    public void arrived(SetName set) {
+    void arrived(SetId set) {
         wants.remove(set);
     }
 
-    @Override
-    public void listChanged() {
+    void listChanged() {
         if (config.reconciliationEnabled() && !stopped) {
             sweep.begin();
         }
@@ -155,13 +152,13 @@ final class Fetcher implements PrivateLedger.Listener {
         long height = ledger.height();
         wants.all()
                 .removeIf(want -> want.set.isGoneAt(height)
-                        || (!want.committed && Long.compareUnsigned(want.name().block(), height) < 0)
+                        || (!want.committed && Long.compareUnsigned(want.id().block(), height) < 0)
                         || (!config.reconciliationEnabled() && want.isPastFirstRounds()));
         if (!wants.all().isEmpty()) {
             PeerChoice choice = new PeerChoice(lookAtPeers(), members.self(), entitlements);
             List<Want> due = wants.all().stream()
                     .filter(want ->
-                            want.isDue(now) && !attaching.contains(want.name().block()))
+                            want.isDue(now) && !attaching.contains(want.id().block()))
                     .sorted(Wants.URGENCY)
                     .toList();
             for (Want want : due) {

@@ -1,5 +1,10 @@
 package dev.grapevine.privdata;
 
+import dev.grapevine.ledger.privatedata.MissingCount;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.MissingCollection;
@@ -14,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Says which private data is missing, since when, who was asked and what they said: as gauges, in the log, and to whoever asks. */
-public final class MissingReport implements PrivateLedger.Listener {
+public final class MissingReport {
     private static final Logger LOG = LoggerFactory.getLogger(MissingReport.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
     /** Most sets arrive within moments of their block, so the gauges follow a change only after this time. */
@@ -24,7 +29,7 @@ public final class MissingReport implements PrivateLedger.Listener {
     private final PrivateLedger ledger;
     private final Wants wants;
     private final Alarm alarm;
-    private final Map<List<String>, Meters.Gauge> gauges = new HashMap<>();
+    private final Map<Space, Meters.Gauge> gauges = new HashMap<>();
     private final Meters.Gauge oldest;
     private boolean stopped;
     private boolean warned;
@@ -41,28 +46,19 @@ public final class MissingReport implements PrivateLedger.Listener {
                         context.channel().name());
     }
 
-    @Override
-    public void missing(List<WantedSet> sets) {
-        listChanged();
-    }
-
-    @Override
-    public void arrived(SetName set) {
-        listChanged();
-    }
-
-    @Override
-    public void listChanged() {
+    /** The missing sets have changed. */
+    void updateSoon() {
         if (!stopped) {
             alarm.setAtLatest(SOON, this::update);
         }
     }
 
     private void update() {
-        Map<List<String>, Long> counts = new HashMap<>();
+        Map<Space, Long> counts = new HashMap<>();
         long age = 0;
-        for (PrivateLedger.Shortage shortage : ledger.shortages()) {
-            List<String> collection = List.of(shortage.chaincode(), shortage.collection());
+        for (MissingCount shortage : ledger.missingCounts()) {
+
+            Space collection = shortage.collection();
             counts.put(collection, shortage.sets());
             gauges.computeIfAbsent(
                     collection,
@@ -72,9 +68,9 @@ public final class MissingReport implements PrivateLedger.Listener {
                                     "channel",
                                     context.channel().name(),
                                     "chaincode",
-                                    shortage.chaincode(),
+                                    collection.namespace().toStringUtf8(),
                                     "collection",
-                                    shortage.collection()));
+                                    collection.collection().toStringUtf8()));
             age = Math.max(age, age(shortage));
         }
         gauges.forEach((collection, gauge) -> gauge.set((double) counts.getOrDefault(collection, 0L)));
@@ -98,7 +94,7 @@ public final class MissingReport implements PrivateLedger.Listener {
         }
     }
 
-    private long age(PrivateLedger.Shortage shortage) {
+    private long age(MissingCount shortage) {
         return Math.max(
                 0,
                 Duration.between(shortage.since(), context.scheduler().wallTime())
@@ -106,17 +102,16 @@ public final class MissingReport implements PrivateLedger.Listener {
     }
 
     List<MissingCollection> collections() {
-        return ledger.shortages().stream()
+        return ledger.missingCounts().stream()
                 .map(shortage -> {
                     MissingCollection.Builder collection = MissingCollection.newBuilder()
-                            .setChaincode(shortage.chaincode())
-                            .setCollection(shortage.collection())
+                            .setChaincodeBytes(shortage.collection().namespace())
+                            .setCollectionBytes(shortage.collection().collection())
                             .setSets(shortage.sets())
                             .setAge(age(shortage));
                     wants.all().stream()
-                            .filter(want -> want.committed
-                                    && want.name().chaincode().equals(shortage.chaincode())
-                                    && want.name().collection().equals(shortage.collection()))
+                            .filter(want ->
+                                    want.committed && want.id().collection().equals(shortage.collection()))
                             .findFirst()
                             .ifPresent(want -> collection.setOldest(status(want.set)));
                     return collection.build();
@@ -124,14 +119,14 @@ public final class MissingReport implements PrivateLedger.Listener {
                 .toList();
     }
 
-    MissingSetStatus status(WantedSet set) {
-        SetName name = set.name();
+    MissingSetStatus status(MissingSet set) {
+        SetId name = set.id();
         MissingSetStatus.Builder status = MissingSetStatus.newBuilder()
-                .setChaincode(name.chaincode())
-                .setCollection(name.collection())
+                .setChaincodeBytes(name.collection().namespace())
+                .setCollectionBytes(name.collection().collection())
                 .setBlock(name.block())
-                .setTransaction(name.position())
-                .setTransactionId(set.transaction())
+                .setTransaction(name.place().transaction())
+                .setTransactionIdBytes(set.transaction())
                 .setSince(set.since().getEpochSecond());
         Want want = wants.get(name);
         if (want != null) {

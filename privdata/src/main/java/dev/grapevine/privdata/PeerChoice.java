@@ -2,6 +2,7 @@ package dev.grapevine.privdata;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.proto.Sha256;
 import java.util.Comparator;
@@ -77,14 +78,14 @@ final class PeerChoice {
     }
 
     /** An endorser from outside the collection keeps the set only until it commits the block. */
-    private boolean mayHave(Candidate candidate, WantedSet set) {
+    private boolean mayHave(Candidate candidate, MissingSet set) {
         long height = candidate.member().height();
         return candidate.standing() == Standing.OUTSIDER
-                ? Long.compareUnsigned(height, set.name().block()) <= 0 && hasEndorsed(candidate, set)
+                ? Long.compareUnsigned(height, set.id().block()) <= 0 && hasEndorsed(candidate, set)
                 : !set.isGoneAt(height);
     }
 
-    private boolean hasEndorsed(Candidate candidate, WantedSet set) {
+    private boolean hasEndorsed(Candidate candidate, MissingSet set) {
         return !set.endorsers().isEmpty()
                 && set.endorsers()
                         .contains(hashes.computeIfAbsent(candidate.member().identity(), Sha256::of));

@@ -3,11 +3,17 @@ package dev.grapevine.privdata;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.MissingPrivateData;
-import dev.grapevine.proto.time.Call;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,17 +39,39 @@ public final class PrivateDataExchange {
         this.members = members;
         this.pushes = new PushIntake(context, ledger, new Relay(context, members));
         this.responder = new Responder(context, ledger);
-        this.distribution = new Distribution(context, members);
+        this.distribution = new Distribution(context, ledger, members);
         this.fetcher = new Fetcher(context, config, ledger, members);
         this.report = new MissingReport(context, ledger, fetcher.wants());
     }
 
     /** Begins to ask for the sets that are missing. */
     public void start() {
-        for (PrivateLedger.Listener listener : List.of(fetcher, report)) {
-            ledger.listen(listener);
-            listener.listChanged();
-        }
+        Runnable unused = ledger.listen(new PrivateDataListener() {
+            @Override
+            public void missing(List<MissingSet> sets) {
+                changed(() -> fetcher.missing(sets));
+            }
+
+            @Override
+            public void arrived(SetId set, List<ByteString> keys) {
+                changed(() -> fetcher.arrived(set));
+            }
+
+            @Override
+            public void listChanged() {
+                changed(fetcher::listChanged);
+            }
+        });
+        fetcher.listChanged();
+        report.updateSoon();
+    }
+
+    /** The ledger reports changes to its missing sets on its own threads. */
+    private void changed(Runnable change) {
+        context.scheduler().execute(() -> {
+            change.run();
+            report.updateSoon();
+        });
     }
 
     public void stop() {
@@ -51,9 +79,13 @@ public final class PrivateDataExchange {
         report.stop();
     }
 
-    /** Gives the private data that this peer endorses to other members. */
-    public Distribution distribution() {
-        return distribution;
+    /**
+     * Stores the private write sets of a transaction that this peer endorses, here and on as many other members as their collections demand.
+     *
+     * @param done told when all copies exist, or why they cannot be made
+     */
+    public void endorsed(List<PrivateWriteSet> sets, Consumer<Optional<Rejection>> done) {
+        distribution.distribute(sets, done);
     }
 
     /** Handles a message about private data from a peer that may read the channel. */
@@ -92,10 +124,9 @@ public final class PrivateDataExchange {
      */
     public void attachments(PkiId peer, long first, int count, long maxBytes, Consumer<List<List<ByteString>>> done) {
         ByteString identity = members.identity(peer).orElse(ByteString.EMPTY);
-        Call.<List<List<ByteString>>>make(
-                context.scheduler()::execute,
-                answer -> ledger.attachments(
-                        first, count, policy -> context.satisfies(identity, policy), maxBytes, answer),
+        context.read(
+                ledger,
+                () -> ledger.attachments(first, count, policy -> context.satisfies(identity, policy), maxBytes),
                 (fields, failure) -> done.accept(fields == null ? List.of() : fields));
     }
 
@@ -106,9 +137,9 @@ public final class PrivateDataExchange {
 
     /** Lists the collections that lack sets, and the newest missing sets one by one. */
     public void list(int limit, BiConsumer<@Nullable MissingPrivateData, @Nullable Throwable> done) {
-        ledger.missing(
-                null,
-                limit,
+        context.read(
+                ledger,
+                () -> ledger.missing(null, limit),
                 (sets, failure) -> done.accept(
                         sets == null
                                 ? null

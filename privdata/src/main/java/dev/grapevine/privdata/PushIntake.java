@@ -1,12 +1,11 @@
 package dev.grapevine.privdata;
 
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
-import dev.grapevine.privdata.PrivateLedger.Kept;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.Call;
-import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,19 +24,17 @@ final class PushIntake {
     }
 
     void take(ReceivedMessage received) {
-        PrivatePayload set = received.message().message().getPrivateData().getPayload();
-        if (set.getPrivateRwset().isEmpty()) {
+        PrivateWriteSet set =
+                PrivateWriteSet.of(received.message().message().getPrivateData().getPayload());
+        if (set.writes().isEmpty()) {
             // A Go peer does not answer either.
             context.count("empty");
-        } else if (set.getTxIdBytes().isEmpty()) {
+        } else if (set.transaction().isEmpty()) {
             refuse(received, new Rejection("no-transaction", "it is of no transaction"));
         } else {
             Runnable release = received.hold();
-            Call.<Verdict<Kept>>make(
-                    context.scheduler()::execute,
-                    answer -> ledger.keep(
-                            set, received.sender().pkiId(), context.scheduler().wallTime(), answer),
-                    (verdict, failure) -> {
+            context.<Verdict<Kept>>call(
+                    answer -> ledger.keep(set, received.sender().pkiId().bytes(), answer), (verdict, failure) -> {
                         release.run();
                         conclude(received, set, verdict, failure);
                     });
@@ -46,7 +43,7 @@ final class PushIntake {
 
     private void conclude(
             ReceivedMessage received,
-            PrivatePayload set,
+            PrivateWriteSet set,
             @Nullable Verdict<Kept> verdict,
             @Nullable Throwable failure) {
         if (verdict == null) {
@@ -55,11 +52,7 @@ final class PushIntake {
         } else if (!verdict.isAccepted()) {
             refuse(received, verdict.rejection());
         } else {
-            relay.pass(
-                    PrivateWriteSet.of(set),
-                    verdict.value(),
-                    received.sender().pkiId(),
-                    () -> received.acknowledge(""));
+            relay.pass(set, verdict.value(), received.sender().pkiId(), () -> received.acknowledge(""));
         }
     }
 

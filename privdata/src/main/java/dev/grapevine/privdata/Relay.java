@@ -2,9 +2,9 @@ package dev.grapevine.privdata;
 
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.discovery.PeerSelection;
+import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.ChannelMembers.Member;
-import dev.grapevine.privdata.PrivateLedger.Kept;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 import java.util.List;

@@ -3,10 +3,11 @@ package dev.grapevine.privdata;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
-import dev.grapevine.privdata.PrivateLedger.Receipt;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
+import dev.grapevine.ledger.privatedata.Receipt;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.Call;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ final class Requests {
     private static final class Request {
         private final RemotePeer peer;
         private final Link link;
-        private final Map<SetName, Want> sets = new LinkedHashMap<>();
+        private final Map<SetId, Want> sets = new LinkedHashMap<>();
         private final Set<Long> blocks = new HashSet<>();
         /** The same for all sets of a request, so that they are due together again. */
         private final double jitter;
@@ -92,7 +93,7 @@ final class Requests {
         if (draft != null) {
             return draft.sets.size() < draft.link.digests
                     && (draft.blocks.size() < config.reconcileBatchSize()
-                            || draft.blocks.contains(want.name().block()));
+                            || draft.blocks.contains(want.id().block()));
         }
         Link link = links.get(peer);
         return link == null || (link.current == null && (want.isUrgent() || now - link.pausedUntil >= 0));
@@ -105,8 +106,8 @@ final class Requests {
         Request draft = drafts.computeIfAbsent(
                 peer,
                 first -> new Request(peer, link, context.scheduler().random().nextDouble(0.9, 1.1)));
-        draft.sets.put(want.name(), want);
-        draft.blocks.add(want.name().block());
+        draft.sets.put(want.id(), want);
+        draft.blocks.add(want.id().block());
         want.asked(peer, now, config, draft.jitter);
     }
 
@@ -159,15 +160,15 @@ final class Requests {
         open.remove(message.getNonce());
         Optional.ofNullable(request.timer).ifPresent(Scheduler.Timer::cancel);
         request.link.digests = Math.min(MAX_DIGESTS, 2 * request.link.digests);
-        Map<SetName, List<ByteString>> elements = new HashMap<>();
+        Map<SetId, List<ByteString>> elements = new HashMap<>();
         for (PvtDataElement element : message.getPrivateRes().getElementsList()) {
-            if (request.sets.containsKey(SetName.of(element.getDigest()))) {
+            if (request.sets.containsKey(SetId.of(element.getDigest()))) {
                 elements.put(
-                        SetName.of(element.getDigest()),
+                        SetId.of(element.getDigest()),
                         element.getPayloadList().stream().limit(MAX_PAYLOADS).toList());
             }
         }
-        Map<SetName, List<ByteString>> given = new HashMap<>(elements);
+        Map<SetId, List<ByteString>> given = new HashMap<>(elements);
         given.values().removeIf(List::isEmpty);
         if (given.isEmpty()) {
             conclude(request, elements.keySet(), Map.of());
@@ -175,13 +176,11 @@ final class Requests {
         }
         Runnable release = received.hold();
         List<Want> offered = request.sets.values().stream()
-                .filter(want -> given.containsKey(want.name()))
+                .filter(want -> given.containsKey(want.id()))
                 .toList();
         offered.forEach(want -> want.offers++);
-        Call.<Map<SetName, Receipt>>make(
-                context.scheduler()::execute,
-                answer -> ledger.offer(given, received.sender().pkiId(), answer),
-                (receipts, failure) -> {
+        context.<Map<SetId, Receipt>>call(
+                answer -> ledger.offer(given, received.sender().pkiId().bytes(), answer), (receipts, failure) -> {
                     release.run();
                     offered.forEach(want -> want.offers--);
                     conclude(request, elements.keySet(), receipts == null ? Map.of() : receipts);
@@ -191,7 +190,7 @@ final class Requests {
                 });
     }
 
-    private void conclude(Request request, Set<SetName> mentioned, Map<SetName, Receipt> receipts) {
+    private void conclude(Request request, Set<SetId> mentioned, Map<SetId, Receipt> receipts) {
         release(request);
         long now = context.scheduler().nanoTime();
         boolean fruitful = receipts.containsValue(Receipt.TAKEN);

@@ -1,10 +1,10 @@
 package dev.grapevine.privdata;
 
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RequestQueue;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.Call;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.PvtDataElement;
 import org.hyperledger.fabric.protos.gossip.RemotePvtDataResponse;
@@ -44,13 +44,12 @@ final class Responder {
 
     private void serve(ReceivedMessage request, Runnable done) {
         long start = context.scheduler().nanoTime();
-        Call.<List<PvtDataElement>>make(
-                context.scheduler()::execute,
-                answer -> ledger.find(
+        context.read(
+                ledger,
+                () -> ledger.find(
                         request.message().message().getPrivateReq().getDigestsList(),
                         policy -> context.satisfies(request.sender().identity(), policy),
-                        MAX_BYTES,
-                        answer),
+                        MAX_BYTES),
                 (elements, failure) -> {
                     context.observe("gossip_privdata_retrieve_duration", start);
                     respond(request, elements, failure);

@@ -1,7 +1,9 @@
 package dev.grapevine.privdata;
 
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Call;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -22,8 +24,8 @@ final class Sweep {
     private final Wants wants;
     private final Runnable onAdmitted;
     private final Alarm next;
-    private final Queue<WantedSet> page = new ArrayDeque<>();
-    private @Nullable SetName last;
+    private final Queue<MissingSet> page = new ArrayDeque<>();
+    private @Nullable SetId last;
     private boolean running;
     private boolean reading;
     private boolean atEnd;
@@ -99,23 +101,23 @@ final class Sweep {
 
     private void read() {
         reading = true;
-        Call.<List<WantedSet>>make(
-                context.scheduler()::execute, answer -> ledger.missing(last, PAGE, answer), (sets, failure) -> {
-                    reading = false;
-                    if (running && sets == null) {
-                        LOG.warn(
-                                "channel {}: the list of missing private data cannot be read now: {}",
-                                context.channel(),
-                                String.valueOf(failure));
-                        running = false;
-                        next.set(config.reconcileSleepInterval(), this::begin);
-                    } else if (running && sets != null) {
-                        page.addAll(sets);
-                        atEnd = sets.size() < PAGE;
-                        last = sets.isEmpty() ? last : sets.get(sets.size() - 1).name();
-                        feed();
-                    }
-                });
+        SetId after = last;
+        context.read(ledger, () -> ledger.missing(after, PAGE), (sets, failure) -> {
+            reading = false;
+            if (running && sets == null) {
+                LOG.warn(
+                        "channel {}: the list of missing private data cannot be read now: {}",
+                        context.channel(),
+                        String.valueOf(failure));
+                running = false;
+                next.set(config.reconcileSleepInterval(), this::begin);
+            } else if (running && sets != null) {
+                page.addAll(sets);
+                atEnd = sets.size() < PAGE;
+                last = sets.isEmpty() ? last : sets.get(sets.size() - 1).id();
+                feed();
+            }
+        });
     }
 
     void stop() {

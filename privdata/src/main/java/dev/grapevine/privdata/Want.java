@@ -1,6 +1,8 @@
 package dev.grapevine.privdata;
 
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.proto.BoundedMap;
 import java.time.Duration;
 import java.util.Collections;
@@ -37,7 +39,7 @@ final class Want {
         }
     }
 
-    WantedSet set;
+    MissingSet set;
     /** Whether the set's block is committed; before that the set is wanted in advance. */
     boolean committed;
     /** Whether our own identity fails the member policy, so that nobody would give us the set. */
@@ -58,15 +60,15 @@ final class Want {
     private long nextAsk;
     private long begun;
 
-    Want(WantedSet set, boolean ofNewBlock, long now) {
+    Want(MissingSet set, boolean ofNewBlock, long now) {
         this.set = set;
         this.ofNewBlock = ofNewBlock;
         this.admitted = now;
         restart(now);
     }
 
-    SetName name() {
-        return set.name();
+    SetId id() {
+        return set.id();
     }
 
     /** Number of rounds that are over. */

@@ -1,5 +1,10 @@
 package dev.grapevine.privdata;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,9 +22,9 @@ final class Wants {
     private static final long STAY = Duration.ofMinutes(1).toNanos();
     /** Sets that have been tried least come first, so that sets which nobody has hold up no other; then the newest. */
     static final Comparator<Want> URGENCY =
-            Comparator.comparingInt(Want::rounds).thenComparing(Want::name, Comparator.reverseOrder());
+            Comparator.comparingInt(Want::rounds).thenComparing(Want::id, Comparator.reverseOrder());
 
-    private final NavigableMap<SetName, Want> wants = new TreeMap<>();
+    private final NavigableMap<SetId, Want> wants = new TreeMap<>();
     /** Whether a set has had to make room since {@link #clearOverflow}. */
     private boolean overflowed;
     /** Whether one of those had not had its turn. */
@@ -30,17 +35,17 @@ final class Wants {
     }
 
     @Nullable
-    Want get(SetName name) {
+    Want get(SetId name) {
         return wants.get(name);
     }
 
-    void remove(SetName name) {
+    void remove(SetId name) {
         wants.remove(name);
     }
 
     /** Adds a set of a new block, for which other sets make room. */
-    Want addNew(WantedSet set, long now) {
-        if (!wants.containsKey(set.name()) && wants.size() >= CAPACITY) {
+    Want addNew(MissingSet set, long now) {
+        if (!wants.containsKey(set.id()) && wants.size() >= CAPACITY) {
             List<Want> last = wants.values().stream()
                     .sorted(URGENCY.reversed())
                     .limit(CAPACITY / 8)
@@ -48,14 +53,14 @@ final class Wants {
             lostUntried |= last.stream().anyMatch(want -> !hasHadItsTurn(want, now));
             last.forEach(this::evict);
         }
-        return wants.computeIfAbsent(set.name(), name -> new Want(set, true, now));
+        return wants.computeIfAbsent(set.id(), name -> new Want(set, true, now));
     }
 
     /** Moves sets of the ledger's list in, as far as there is room or other sets have had their turn. */
-    void admit(Queue<WantedSet> listed, long now) {
+    void admit(Queue<MissingSet> listed, long now) {
         Iterator<Want> spent = null;
-        for (WantedSet set = listed.peek(); set != null; set = listed.peek()) {
-            Want known = wants.get(set.name());
+        for (MissingSet set = listed.peek(); set != null; set = listed.peek()) {
+            Want known = wants.get(set.id());
             if (known == null && wants.size() >= CAPACITY) {
                 spent = spent != null
                         ? spent
@@ -71,11 +76,11 @@ final class Wants {
             }
             Want want = known == null ? new Want(set, false, now) : known;
             // The members may have changed.
-            want.set = new WantedSet(
-                    set.name(), set.transaction(), set.since(), set.expiry(), set.members(), want.set.endorsers());
+            want.set = new MissingSet(
+                    set.id(), set.transaction(), set.since(), set.expiry(), set.members(), want.set.endorsers());
             want.committed = true;
             want.exhausted = false;
-            wants.put(set.name(), want);
+            wants.put(set.id(), want);
             listed.remove();
         }
     }
@@ -85,15 +90,17 @@ final class Wants {
     }
 
     private void evict(Want want) {
-        wants.remove(want.name());
+        wants.remove(want.id());
         overflowed = true;
     }
 
     /** Drops the sets that were wanted in advance for a block and that its commit has not noted as missing: they are here, or invalid. */
     void committed(long block) {
-        wants.subMap(new SetName(block, 0, "", ""), new SetName(block + 1, 0, "", ""))
-                .values()
-                .removeIf(want -> !want.committed);
+        wants.subMap(firstOf(block), firstOf(block + 1)).values().removeIf(want -> !want.committed);
+    }
+
+    private static SetId firstOf(long block) {
+        return new SetId(Height.ofBlock(block), Space.ofPublic(ByteString.EMPTY));
     }
 
     boolean hasOverflowed() {

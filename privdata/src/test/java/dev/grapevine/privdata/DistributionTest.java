@@ -23,7 +23,7 @@ class DistributionTest extends FetchingFixture {
     }
 
     private void endorse(PrivateWriteSet... sets) {
-        us.run(() -> us.exchange.distribution().distribute(List.of(sets), outcomes::add));
+        us.run(() -> us.exchange.endorsed(List.of(sets), outcomes::add));
     }
 
     @Test
@@ -47,6 +47,7 @@ class DistributionTest extends FetchingFixture {
         pass(100);
 
         assertThat(outcomes).containsExactly(Optional.empty());
+        assertThat(us.ledger.pushed).containsOnlyKeys("tx1.0", "tx1.1");
         assertThat(member.ledger.pushed).containsOnlyKeys("tx1.0");
         assertThat(outsider.ledger.pushed).containsOnlyKeys("tx1.1");
     }
@@ -71,5 +72,6 @@ class DistributionTest extends FetchingFixture {
         pass(10_000);
 
         assertThat(outcomes).singleElement().asString().contains("collection ours requires 2", "and 1 can");
+        assertThat(us.ledger.pushed).isEmpty();
     }
 }

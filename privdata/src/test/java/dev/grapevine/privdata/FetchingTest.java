@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.privdata.ModelChain.Written;
 import dev.grapevine.privdata.ModelNetwork.Peer;
 import dev.grapevine.proto.Changed;
@@ -29,7 +31,7 @@ class FetchingTest extends FetchingFixture {
         commit();
         Written set = order(
                 new Written(
-                        new SetName(7, 2, "basic", "collA"),
+                        new SetId(new Height(7, 2), ModelChain.space("collA")),
                         "tx1",
                         ByteString.copyFromUtf8("secret"),
                         0,

@@ -6,6 +6,8 @@ import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
@@ -36,12 +38,12 @@ final class ModelChain {
     private static final Map<Set<MspId>, SignaturePolicyEnvelope> POLICIES = new ConcurrentHashMap<>();
 
     /** A set that a transaction wrote. */
-    record Written(SetName name, String transaction, ByteString bytes, long expiry, Set<ByteString> endorsers) {}
+    record Written(SetId name, String transaction, ByteString bytes, long expiry, Set<ByteString> endorsers) {}
 
     /** The sets of each block; block 0 has none. */
     final List<List<Written>> blocks = new ArrayList<>(List.of(List.of()));
     /** The members of each collection, by the block that defined them. */
-    private final Map<String, NavigableMap<Long, Set<MspId>>> members = new TreeMap<>();
+    private final Map<Space, NavigableMap<Long, Set<MspId>>> members = new TreeMap<>();
 
     static ModelledCrypto crypto(MspId organisation) {
         return new ModelledCrypto(organisation).join(CHANNEL, ORG1, ORG2, ORG3);
@@ -60,16 +62,20 @@ final class ModelChain {
         return BLOCKS.get((int) number);
     }
 
+    static Space space(String collection) {
+        return new Space(ByteString.copyFromUtf8("basic"), ByteString.copyFromUtf8(collection));
+    }
+
     /** Defines a collection in the last block. */
     void define(String collection, Set<MspId> organisations) {
-        members.computeIfAbsent(collection, first -> new TreeMap<>()).put(blocks.size() - 1L, organisations);
+        members.computeIfAbsent(space(collection), first -> new TreeMap<>()).put(blocks.size() - 1L, organisations);
     }
 
     /** A set for the next block. */
     Written draft(String collection, int position, long blocksToLive, SigningIdentity endorser) {
         long block = blocks.size();
         return new Written(
-                new SetName(block, position, "basic", collection),
+                new SetId(new Height(block, position), space(collection)),
                 "tx" + block + "." + position,
                 ByteString.copyFromUtf8("secret " + block + "." + position),
                 blocksToLive == 0 ? 0 : block + blocksToLive + 1,
@@ -79,7 +85,7 @@ final class ModelChain {
     /** A set as its endorser has it, with a definition that demands so many copies. */
     PrivateWriteSet endorsed(Written set, int required, int maximum) {
         StaticCollectionConfig definition = StaticCollectionConfig.newBuilder()
-                .setName(set.name().collection())
+                .setNameBytes(set.name().collection().collection())
                 .setMemberOrgsPolicy(CollectionPolicyConfig.newBuilder()
                         .setSignaturePolicy(
                                 policy(set.name().collection(), set.name().block())))
@@ -88,13 +94,13 @@ final class ModelChain {
                 .build();
         return new PrivateWriteSet(
                 ByteString.copyFromUtf8(set.transaction()),
-                new Space(ByteString.copyFromUtf8("basic"), definition.getNameBytes()),
+                set.name().collection(),
                 set.bytes(),
                 set.name().block(),
                 Optional.of(definition));
     }
 
-    Optional<Written> find(SetName name) {
+    Optional<Written> find(SetId name) {
         return name.block() < blocks.size()
                 ? blocks.get((int) name.block()).stream()
                         .filter(set -> set.name().equals(name))
@@ -103,7 +109,7 @@ final class ModelChain {
     }
 
     /** The members for the transactions of a block. */
-    Set<MspId> members(String collection, long block) {
+    Set<MspId> members(Space collection, long block) {
         return Optional.ofNullable(members.get(collection))
                 .map(versions -> versions.lowerEntry(block))
                 .map(Map.Entry::getValue)
@@ -115,12 +121,12 @@ final class ModelChain {
     }
 
     /** Whether an organisation was a member at a set's block, or has been since in a chain of some height. */
-    boolean entitles(MspId organisation, SetName set, long height) {
+    boolean entitles(MspId organisation, SetId set, long height) {
         return LongStream.rangeClosed(set.block(), height)
                 .anyMatch(block -> members(set.collection(), block).contains(organisation));
     }
 
-    SignaturePolicyEnvelope policy(String collection, long block) {
+    SignaturePolicyEnvelope policy(Space collection, long block) {
         return POLICIES.computeIfAbsent(
                 members(collection, block),
                 organisations -> SignaturePolicy.outOf(

@@ -3,18 +3,25 @@ package dev.grapevine.privdata;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.MissingCount;
+import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.privatedata.Receipt;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.privdata.ModelChain.Written;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -24,17 +31,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
-import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.hyperledger.fabric.protos.gossip.PvtDataElement;
 import org.jspecify.annotations.Nullable;
 
 /** Private data in memory, by the rules of the ledger on disk. Every call takes a millisecond. */
 class ModelLedger implements PrivateLedger {
-    final Map<SetName, ByteString> stored = new HashMap<>();
+    final Map<SetId, ByteString> stored = new HashMap<>();
     final Map<String, ByteString> pushed = new HashMap<>();
-    final NavigableMap<SetName, WantedSet> missing = new TreeMap<>();
-    final List<Listener> listeners = new ArrayList<>();
+    final NavigableMap<SetId, MissingSet> missing = new TreeMap<>();
+    final List<PrivateDataListener> listeners = new ArrayList<>();
     Scheduler loop;
     private final ModelChain chain;
     private final MspId organisation;
@@ -49,7 +55,7 @@ class ModelLedger implements PrivateLedger {
     /** Commits the next block. */
     void commit() {
         long block = height++;
-        List<WantedSet> lacking = new ArrayList<>();
+        List<MissingSet> lacking = new ArrayList<>();
         for (Written set : chain.blocks.get((int) block)) {
             ByteString bytes = pushed.remove(set.transaction());
             if (isOurs(set.name(), block) && set.bytes().equals(bytes)) {
@@ -58,7 +64,7 @@ class ModelLedger implements PrivateLedger {
                 lacking.add(wanted(set, set.endorsers()));
             }
         }
-        lacking.forEach(set -> missing.put(set.name(), set));
+        lacking.forEach(set -> missing.put(set.id(), set));
         listeners.forEach(listener -> listener.missing(lacking));
         if (chain.definesAnything(block)) {
             chain.blocks.stream()
@@ -66,7 +72,7 @@ class ModelLedger implements PrivateLedger {
                     .flatMap(List::stream)
                     .filter(set -> chain.entitles(organisation, set.name(), height) && !stored.containsKey(set.name()))
                     .forEach(set -> missing.put(set.name(), wanted(set, Set.of())));
-            listeners.forEach(Listener::listChanged);
+            listeners.forEach(PrivateDataListener::listChanged);
         }
         chain.blocks.stream()
                 .skip(Math.max(0, block - 64))
@@ -79,20 +85,25 @@ class ModelLedger implements PrivateLedger {
                 });
     }
 
-    private boolean isOurs(SetName set, long block) {
+    private boolean isOurs(SetId set, long block) {
         return chain.members(set.collection(), block).contains(organisation);
     }
 
-    private List<SignaturePolicyEnvelope> policies(SetName set) {
+    private List<SignaturePolicyEnvelope> policies(SetId set) {
         return Stream.of(height, Math.min(height, set.block()))
                 .map(block -> chain.policy(set.collection(), block))
                 .distinct()
                 .toList();
     }
 
-    WantedSet wanted(Written set, Set<ByteString> endorsers) {
-        return new WantedSet(
-                set.name(), set.transaction(), loop.wallTime(), set.expiry(), policies(set.name()), endorsers);
+    MissingSet wanted(Written set, Set<ByteString> endorsers) {
+        return new MissingSet(
+                set.name(),
+                ByteString.copyFromUtf8(set.transaction()),
+                loop.wallTime(),
+                set.expiry(),
+                policies(set.name()),
+                endorsers);
     }
 
     private <T> void answer(BiConsumer<@Nullable T, @Nullable Throwable> done, Supplier<T> work) {
@@ -100,8 +111,9 @@ class ModelLedger implements PrivateLedger {
     }
 
     @Override
-    public void listen(Listener listener) {
+    public Runnable listen(PrivateDataListener listener) {
         listeners.add(listener);
+        return () -> listeners.remove(listener);
     }
 
     @Override
@@ -110,13 +122,12 @@ class ModelLedger implements PrivateLedger {
     }
 
     @Override
-    public List<Shortage> shortages() {
+    public List<MissingCount> missingCounts() {
         return missing.values().stream()
-                .collect(Collectors.groupingBy(set -> set.name().collection(), TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(set -> set.id().collection(), TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
-                .map(sets -> new Shortage(
-                        "basic",
+                .map(sets -> new MissingCount(
                         sets.getKey(),
                         sets.getValue().size(),
                         sets.getValue().get(0).since()))
@@ -125,23 +136,30 @@ class ModelLedger implements PrivateLedger {
 
     @Override
     public void keep(
-            PrivatePayload set,
-            PkiId sender,
-            Instant arrival,
-            BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
+            PrivateWriteSet set, ByteString sender, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
         answer(done, () -> {
             missing.values().stream()
-                    .filter(lacking -> lacking.transaction().equals(set.getTxId()))
+                    .filter(lacking -> lacking.transaction().equals(set.transaction()))
                     .findFirst()
                     .ifPresentOrElse(
-                            lacking -> take(lacking.name(), List.of(set.getPrivateRwset())),
-                            () -> pushed.put(set.getTxId(), set.getPrivateRwset()));
-            return Verdict.accepted(new Kept(true, Policy.missing("unused"), 0, 0));
+                            lacking -> take(lacking.id(), List.of(set.writes())),
+                            () -> pushed.put(set.transaction().toStringUtf8(), set.writes()));
+            return Verdict.accepted(Kept.of(true, Optional.empty()));
         });
     }
 
+    @Override
+    public void keepEndorsed(PrivateWriteSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
+        keep(set, ByteString.EMPTY, done);
+    }
+
+    @Override
+    public <T> void read(Supplier<T> query, BiConsumer<@Nullable T, @Nullable Throwable> done) {
+        answer(done, query);
+    }
+
     /** Stores whatever matches, entitled or not, so that a test sees what other peers give away. */
-    private Receipt take(SetName name, List<ByteString> payloads) {
+    private Receipt take(SetId name, List<ByteString> payloads) {
         Written set = chain.find(name).orElseThrow();
         if (!payloads.contains(set.bytes())) {
             return Receipt.MISMATCH;
@@ -151,16 +169,16 @@ class ModelLedger implements PrivateLedger {
         } else if (set.expiry() == 0 || set.expiry() >= height) {
             stored.put(name, set.bytes());
             missing.remove(name);
-            listeners.forEach(listener -> listener.arrived(name));
+            listeners.forEach(listener -> listener.arrived(name, List.of()));
         }
         return Receipt.TAKEN;
     }
 
     @Override
     public void offer(
-            Map<SetName, List<ByteString>> sets,
-            PkiId sender,
-            BiConsumer<@Nullable Map<SetName, Receipt>, @Nullable Throwable> done) {
+            Map<SetId, List<ByteString>> sets,
+            ByteString sender,
+            BiConsumer<@Nullable Map<SetId, Receipt>, @Nullable Throwable> done) {
         answer(
                 done,
                 () -> new TreeMap<>(sets)
@@ -170,38 +188,26 @@ class ModelLedger implements PrivateLedger {
     }
 
     @Override
-    public void find(
-            List<PvtDataDigest> wanted,
-            Predicate<Policy> mayHave,
-            long maxBytes,
-            BiConsumer<@Nullable List<PvtDataElement>, @Nullable Throwable> done) {
-        answer(
-                done,
-                () -> wanted.stream()
-                        .filter(digest -> policies(SetName.of(digest)).stream()
-                                .anyMatch(policy -> mayHave.test(
-                                        SignaturePolicy.compile(policy).value())))
-                        .map(digest -> PvtDataElement.newBuilder()
-                                .setDigest(digest)
-                                .addAllPayload(
-                                        Stream.ofNullable(givable(digest)).toList())
-                                .build())
-                        .toList());
+    public List<PvtDataElement> find(List<PvtDataDigest> wanted, Predicate<Policy> mayHave, long maxBytes) {
+        return wanted.stream()
+                .filter(digest -> policies(SetId.of(digest)).stream()
+                        .anyMatch(policy ->
+                                mayHave.test(SignaturePolicy.compile(policy).value())))
+                .map(digest -> PvtDataElement.newBuilder()
+                        .setDigest(digest)
+                        .addAllPayload(Stream.ofNullable(givable(digest)).toList())
+                        .build())
+                .toList();
     }
 
     /** Sets are endorsed at the height of their block, and a pushed set is given from that height on. */
     private @Nullable ByteString givable(PvtDataDigest digest) {
-        return digest.getBlockSeq() == height ? pushed.get(digest.getTxId()) : stored.get(SetName.of(digest));
+        return digest.getBlockSeq() == height ? pushed.get(digest.getTxId()) : stored.get(SetId.of(digest));
     }
 
     @Override
-    public void attachments(
-            long first,
-            int count,
-            Predicate<Policy> mayHave,
-            long maxBytes,
-            BiConsumer<@Nullable List<List<ByteString>>, @Nullable Throwable> done) {
-        answer(done, List::of);
+    public List<List<ByteString>> attachments(long first, int count, Predicate<Policy> mayHave, long maxBytes) {
+        return List.of();
     }
 
     /** What is attached are the bare sets. */
@@ -210,7 +216,7 @@ class ModelLedger implements PrivateLedger {
             Block block,
             List<ByteString> attached,
             ByteString sender,
-            BiConsumer<@Nullable List<WantedSet>, @Nullable Throwable> done) {
+            BiConsumer<@Nullable List<MissingSet>, @Nullable Throwable> done) {
         int number = (int) block.getHeader().getNumber();
         answer(
                 done,
@@ -224,11 +230,8 @@ class ModelLedger implements PrivateLedger {
     }
 
     @Override
-    public void missing(
-            @Nullable SetName after, int limit, BiConsumer<@Nullable List<WantedSet>, @Nullable Throwable> done) {
-        answer(
-                done,
-                () -> (after == null ? missing : missing.headMap(after, false))
-                        .descendingMap().values().stream().limit(limit).toList());
+    public List<MissingSet> missing(@Nullable SetId after, int limit) {
+        return (after == null ? missing : missing.headMap(after, false))
+                .descendingMap().values().stream().limit(limit).toList();
     }
 }

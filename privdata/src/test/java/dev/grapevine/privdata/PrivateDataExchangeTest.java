@@ -8,7 +8,8 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignaturePolicy;
-import dev.grapevine.privdata.PrivateLedger.Kept;
+import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
@@ -20,7 +21,6 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,24 +98,16 @@ class PrivateDataExchangeTest {
 
         @Override
         public void keep(
-                PrivatePayload set,
-                PkiId sender,
-                Instant arrival,
-                BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
-            kept.add(set);
+                PrivateWriteSet set, ByteString sender, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
+            kept.add(set.toPayload());
             loop.schedule(
                     Duration.ofMillis(1),
                     () -> done.accept(verdict, verdict == null ? new IllegalStateException("full") : null));
         }
 
         @Override
-        public void find(
-                List<PvtDataDigest> wanted,
-                Predicate<Policy> mayHave,
-                long maxBytes,
-                BiConsumer<@Nullable List<PvtDataElement>, @Nullable Throwable> done) {
-            loop.schedule(
-                    Duration.ofMillis(1), () -> done.accept(mayHave.test(ORG1_AND_ORG2) ? found : List.of(), null));
+        public List<PvtDataElement> find(List<PvtDataDigest> wanted, Predicate<Policy> mayHave, long maxBytes) {
+            return mayHave.test(ORG1_AND_ORG2) ? found : List.of();
         }
     }
 

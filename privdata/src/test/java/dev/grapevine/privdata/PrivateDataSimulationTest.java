@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.privdata.ModelChain.Written;
 import dev.grapevine.privdata.ModelNetwork.Peer;
 import dev.grapevine.proto.MspId;
@@ -47,7 +48,7 @@ class PrivateDataSimulationTest {
         private final ModelNetwork network;
         private final ModelChain chain;
         private final Set<Peer> cutOff = new HashSet<>();
-        private final Map<SetName, Peer> endorsers = new HashMap<>();
+        private final Map<SetId, Peer> endorsers = new HashMap<>();
 
         Run(long seed) {
             this.seed = seed;
@@ -116,7 +117,7 @@ class PrivateDataSimulationTest {
             endorsers.put(set.name(), endorser);
             endorser.ledger.pushed.put(set.transaction(), set.bytes());
             List<PrivateWriteSet> writes = List.of(chain.endorsed(set, 0, random.nextInt(3)));
-            endorser.run(() -> endorser.exchange.distribution().distribute(writes, fault -> {}));
+            endorser.run(() -> endorser.exchange.endorsed(writes, fault -> {}));
             return set;
         }
 

@@ -78,7 +78,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
                 ? null
                 : new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
         this.database = settings == null ? StateDatabase.LEVELDB : settings.database();
-        this.privateData = validation == null ? null : validation.privateData(chain::height, loop);
+        this.privateData = validation == null ? null : validation.privateData(chain::height, loop, readers);
         this.snapshots =
                 validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
         BlockWriter writer =

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -138,16 +139,18 @@ final class Validation implements BlockWriter {
      *
      * @param height number of blocks that are durable
      * @param clock runs the upkeep
+     * @param readers may wait for the disk
      */
     @Nullable
-    ChannelPrivateData privateData(LongSupplier height, Scheduler clock) {
+    ChannelPrivateData privateData(LongSupplier height, Scheduler clock, Executor readers) {
         return privateTables == null
                 ? null
                 : new ChannelPrivateData(
                         privateTables,
                         () -> new CurrentState(state, validator.rules().config(), obstacle),
                         height,
-                        clock);
+                        clock,
+                        readers);
     }
 
     /**

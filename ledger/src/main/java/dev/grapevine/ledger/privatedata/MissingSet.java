@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
+import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 
 /**
  * A set that this peer should have and lacks.
@@ -21,4 +22,21 @@ public record MissingSet(
         Instant since,
         long expiry,
         List<SignaturePolicyEnvelope> members,
-        Set<ByteString> endorsers) {}
+        Set<ByteString> endorsers) {
+
+    /** Names the set in a request. With the transaction's id a Grapevine peer says "no" at once, and any peer can answer before its commit. */
+    public PvtDataDigest digest() {
+        return PvtDataDigest.newBuilder()
+                .setTxIdBytes(transaction)
+                .setNamespaceBytes(id.collection().namespace())
+                .setCollectionBytes(id.collection().collection())
+                .setBlockSeq(id.block())
+                .setSeqInBlock(id.place().transaction())
+                .build();
+    }
+
+    /** Whether a peer with so many blocks has removed the set. */
+    public boolean isGoneAt(long height) {
+        return expiry != 0 && Long.compareUnsigned(height, expiry) > 0;
+    }
+}

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.NsPvtReadWriteSet;
@@ -102,12 +103,13 @@ public record PrivateWriteSet(
 
     /** The policy of the peers that may have the write set, by the endorser's definition. Without a definition no peer satisfies it. */
     public Policy members() {
-        return definition
-                .flatMap(defined -> SignaturePolicy.compile(
-                                defined.getMemberOrgsPolicy().getSignaturePolicy())
-                        .accepted())
-                .<Policy>map(policy -> policy)
-                .orElseGet(() -> Policy.missing("members of " + collection));
+        return members(definition.map(defined -> defined.getMemberOrgsPolicy().getSignaturePolicy()));
+    }
+
+    static Policy members(Optional<SignaturePolicyEnvelope> membership) {
+        return membership
+                .<Policy>flatMap(policy -> SignaturePolicy.compile(policy).accepted())
+                .orElseGet(() -> Policy.missing("members of the collection"));
     }
 
     /** Leaves out the keys and values. */

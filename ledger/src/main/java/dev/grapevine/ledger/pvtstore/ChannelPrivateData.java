@@ -2,11 +2,13 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.Policy;
-import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.ExpectedSet;
+import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
@@ -26,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -44,26 +48,30 @@ import org.rocksdb.RocksIterator;
  * sets. Methods with a parameter {@code done} never block, and tell it on a thread of the ledger. The others read from disk: any thread may
  * call them, the node's loop should not.
  */
-public final class ChannelPrivateData implements AutoCloseable {
+public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
+    /** The sender to whose quota the sets of this peer's own endorsements are charged. */
+    private static final ByteString SELF = ByteString.copyFromUtf8("this peer");
+
     private final PrivateTables tables;
     private final Supplier<CurrentState> state;
     private final MissingScan scan;
     private final PrivateIntake intake;
     private final PushWriter writer;
+    private final Executor readers;
     final StoredPrivateValues values;
     final PrivateUpkeep upkeep;
 
     /**
-     * A pushed set that is stored.
-     *
-     * @param fresh whether the set is new here and waits for its transaction
-     * @param collection its definition; empty if the state has none yet
+     * @param height number of blocks that are here, also where the state is behind
+     * @param readers may wait for the disk
      */
-    public record Kept(boolean fresh, Optional<Definition.Collection> collection) {}
-
-    /** @param height number of blocks that are here, also where the state is behind */
     public ChannelPrivateData(
-            PrivateTables tables, Supplier<CurrentState> state, LongSupplier height, Scheduler clock) {
+            PrivateTables tables,
+            Supplier<CurrentState> state,
+            LongSupplier height,
+            Scheduler clock,
+            Executor readers) {
+        this.readers = readers;
         this.tables = tables;
         this.state = state;
         this.scan = new MissingScan(tables, state);
@@ -73,27 +81,18 @@ public final class ChannelPrivateData implements AutoCloseable {
         this.upkeep = new PrivateUpkeep(tables, state, scan, clock);
     }
 
-    /**
-     * Stores a pushed set until its transaction is committed or it has waited too long.
-     *
-     * @param done told when the set is durable or refused, or with the failure
-     */
-    public void keep(PushedSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
-        writer.add(() -> intake.push(set, false), true, done);
+    @Override
+    public void keep(
+            PrivateWriteSet set, ByteString sender, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
+        writer.add(() -> intake.push(set, sender, false), true, done);
     }
 
-    /** As {@link #keep}, for a set that this peer has endorsed. Members may ask for it until its commit, so it is kept whoever they are. */
-    public void keepEndorsed(PushedSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
-        writer.add(() -> intake.push(set, true), true, done);
+    @Override
+    public void keepEndorsed(PrivateWriteSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
+        writer.add(() -> intake.push(set, SELF, true), true, done);
     }
 
-    /**
-     * Takes the sets that came with a verified block, and finds out which others to ask for.
-     *
-     * @param attached the field {@code private_data} of the block's payload
-     * @param sender the PKI-ID of the peer that has sent those
-     * @param done told the sets of the block that are ours and not at hand; none if the block is committed by now
-     */
+    @Override
     public void prepare(
             Block block,
             List<ByteString> attached,
@@ -102,7 +101,7 @@ public final class ChannelPrivateData implements AutoCloseable {
         writer.add(() -> intake.prepare(block, attached, sender), false, done);
     }
 
-    /** Takes a peer's answer: for each set the first payload that matches. */
+    @Override
     public void offer(
             Map<SetId, List<ByteString>> sets,
             ByteString sender,
@@ -115,13 +114,18 @@ public final class ChannelPrivateData implements AutoCloseable {
                 done);
     }
 
-    /**
-     * Answers a peer that asks for private data. Sets that the peer may not have are left out. For a named transaction of which nothing is here
-     * it gets an element without a payload.
-     *
-     * @param mayHave whether the peer satisfies the member policy of a collection
-     * @param maxBytes most that is given; a single larger set goes alone, and sets that do not fit are left out
-     */
+    @Override
+    public <T> void read(Supplier<T> query, BiConsumer<@Nullable T, @Nullable Throwable> done) {
+        var unused = CompletableFuture.supplyAsync(query, readers)
+                .whenComplete((result, failure) -> done.accept(result, failure == null ? null : failure.getCause()));
+    }
+
+    @Override
+    public long height() {
+        return state.get().height();
+    }
+
+    @Override
     public List<PvtDataElement> find(List<PvtDataDigest> wanted, Predicate<Policy> mayHave, long maxBytes) {
         long height = state.get().height();
         List<PvtDataElement> found = search(mayHave).find(wanted, maxBytes, intake::expectedHash);
@@ -139,7 +143,7 @@ public final class ChannelPrivateData implements AutoCloseable {
         return new PrivateSearch(tables, state.get(), mayHave);
     }
 
-    /** For each of consecutive blocks, the field {@code private_data} for a peer that fetches them; sets beyond so many bytes are left out. */
+    @Override
     public List<List<ByteString>> attachments(long first, int count, Predicate<Policy> mayHave, long maxBytes) {
         PrivateSearch search = search(mayHave);
         List<List<ByteString>> blocks = new ArrayList<>();
@@ -211,11 +215,7 @@ public final class ChannelPrivateData implements AutoCloseable {
         return values.range(collection, start, end, limit, maxBytes);
     }
 
-    /**
-     * Missing sets, the newest first.
-     *
-     * @param after the last set of the page before; null to begin
-     */
+    @Override
     public List<MissingSet> missing(@Nullable SetId after, int limit) {
         CurrentState now = state.get();
         Predicate<SetId> complete = scan.complete();
@@ -251,12 +251,12 @@ public final class ChannelPrivateData implements AutoCloseable {
         return values;
     }
 
-    /** The collections that lack sets. Does not block. */
+    @Override
     public List<MissingCount> missingCounts() {
         return tables.counts.list();
     }
 
-    /** Adds a listener; the result removes it. */
+    @Override
     public Runnable listen(PrivateDataListener listener) {
         return tables.listen(listener);
     }

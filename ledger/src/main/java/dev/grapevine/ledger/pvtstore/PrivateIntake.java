@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.TransactionPosition;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.HashedSet;
+import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
@@ -57,12 +59,12 @@ final class PrivateIntake {
     }
 
     /** @param endorsed whether this peer has made the set itself */
-    Verdict<ChannelPrivateData.Kept> push(PushedSet set, boolean endorsed) {
+    Verdict<Kept> push(PrivateWriteSet set, ByteString sender, boolean endorsed) {
         CurrentState now = state.get();
         if (now.obstacle() != null) {
             return Verdict.rejected("no-state", "private data is not kept where transactions are not validated");
         }
-        if (PrivateSet.read(set.set()).isEmpty()) {
+        if (PrivateSet.read(set.writes()).isEmpty()) {
             return Verdict.rejected("malformed-private-data", "not a KVRWSet");
         }
         Optional<Definition.Collection> collection = now.definition(set.collection());
@@ -74,30 +76,29 @@ final class PrivateIntake {
                     "not-a-member", tables.settings.organisation() + " is not in collection " + set.collection());
         }
         // Stored first and looked up afterwards: either the commit finds the push, or the push finds the commit.
-        Verdict<Boolean> fresh = store(now, set);
+        Verdict<Boolean> fresh = store(now, set, sender);
         Optional<TransactionPosition> committed = now.store()
                 .betweenCommits(() ->
                         tables.chain.positionOf(set.transaction()).filter(place -> now.isCommitted(place.block())));
         if (committed.isEmpty()) {
-            return fresh.map(isFresh -> new ChannelPrivateData.Kept(isFresh, collection));
+            return fresh.map(isFresh -> Kept.of(isFresh, collection));
         }
         removePushes(now, set.transaction());
         SetId id = new SetId(new Height(committed.get().block(), committed.get().index()), set.collection());
-        return applyLate(now, id, List.of(set.set())) == Receipt.MISMATCH
+        return applyLate(now, id, List.of(set.writes())) == Receipt.MISMATCH
                 ? Verdict.rejected("mismatch", "the committed transaction has other private data")
-                : Verdict.accepted(new ChannelPrivateData.Kept(false, collection));
+                : Verdict.accepted(Kept.of(false, collection));
     }
 
     /** Sets of transactions that were never submitted must not keep a sender out for days, so at its limit its stale sets make room. */
-    private Verdict<Boolean> store(CurrentState now, PushedSet set) {
-        Verdict<Boolean> fresh = tables.pushed.add(set, height.getAsLong());
-        if (fresh.isAccepted()
-                || nextEviction.getOrDefault(set.sender(), Instant.MIN).isAfter(tables.now())) {
+    private Verdict<Boolean> store(CurrentState now, PrivateWriteSet set, ByteString sender) {
+        Verdict<Boolean> fresh = tables.pushed.add(set, sender, tables.now(), height.getAsLong());
+        if (fresh.isAccepted() || nextEviction.getOrDefault(sender, Instant.MIN).isAfter(tables.now())) {
             return fresh;
         }
-        nextEviction.put(set.sender(), tables.now().plus(BETWEEN_EVICTIONS));
-        now.betweenCommits(() -> tables.pushed.removeBefore(tables.now().minus(STALE), set.sender()::equals));
-        return tables.pushed.add(set, height.getAsLong());
+        nextEviction.put(sender, tables.now().plus(BETWEEN_EVICTIONS));
+        now.betweenCommits(() -> tables.pushed.removeBefore(tables.now().minus(STALE), sender::equals));
+        return tables.pushed.add(set, sender, tables.now(), height.getAsLong());
     }
 
     /**
@@ -179,13 +180,10 @@ final class PrivateIntake {
         boolean stored = set.isPresent()
                 && tables.pushed
                         .add(
-                                new PushedSet(
-                                        expected.transaction(),
-                                        id.collection(),
-                                        set.get(),
-                                        block,
-                                        sender,
-                                        tables.now()),
+                                new PrivateWriteSet(
+                                        expected.transaction(), id.collection(), set.get(), block, Optional.empty()),
+                                sender,
+                                tables.now(),
                                 height.getAsLong())
                         .isAccepted();
         if (now.store().betweenCommits(() -> now.isCommitted(block))) {

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.pvtstore;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
@@ -87,15 +88,15 @@ final class TransientStore {
      * @param height of our own chain: the height that the sender claims must not make a set immortal
      * @return whether the set is new; refused if there is no room for it
      */
-    Verdict<Boolean> add(PushedSet pushed, long height) {
-        byte[] key = PrivateRows.note(pushed.transaction(), pushed.collection(), Sha256.of(pushed.set()));
+    Verdict<Boolean> add(PrivateWriteSet pushed, ByteString sender, Instant arrival, long height) {
+        byte[] key = PrivateRows.note(pushed.transaction(), pushed.collection(), Sha256.of(pushed.writes()));
         Note note = new Note(
-                height, pushed.arrival().getEpochSecond(), Math.max(pushed.set().size(), MIN_CHARGE), pushed.sender());
+                height, arrival.getEpochSecond(), Math.max(pushed.writes().size(), MIN_CHARGE), sender);
         if (chain.use(open -> open.db().get(open.of(Table.TRANSIENT), key)) != null) {
             return Verdict.accepted(false);
         }
         if (all.get() + note.charge() > MAX_BYTES
-                || bySender.getOrDefault(pushed.sender(), 0L) + note.charge() > MAX_BYTES_OF_SENDER) {
+                || bySender.getOrDefault(sender, 0L) + note.charge() > MAX_BYTES_OF_SENDER) {
             return Verdict.rejected(
                     "transient-store-full",
                     "too much private data waits for its transactions here, or too much of this sender's");
@@ -107,7 +108,7 @@ final class TransientStore {
             batch.put(
                     open.of(Table.TRANSIENT),
                     PrivateRows.pushed(key),
-                    pushed.set().toByteArray());
+                    pushed.writes().toByteArray());
         });
         charge(note, 1);
         return Verdict.accepted(true);

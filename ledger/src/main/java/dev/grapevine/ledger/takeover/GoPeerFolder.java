@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;
-import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
@@ -12,11 +12,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
-import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
 import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 
 /** Where a Go peer keeps what below its {@code peer.fileSystemPath}. */
@@ -81,15 +80,14 @@ record GoPeerFolder(Path root) {
         });
     }
 
-    /** Gives each set with the id of its transaction, with which the key of its row begins. A zero precedes the message in the value. */
-    void readUncommittedSets(ChannelId channel, BiConsumer<ByteString, Map.Entry<Space, ByteString>> reader)
-            throws IOException {
-        readRows("transientstore", channel + "\0P\0", (key, value) -> {
-            TxPvtReadWriteSet sets = TxPvtReadWriteSetWithConfigInfo.parseFrom(value.substring(1))
-                    .getPvtRwset();
-            TransactionSets.split(Height.ofBlock(0), sets)
-                    .forEach((id, set) -> reader.accept(untilZero(key), Map.entry(id.collection(), set)));
-        });
+    /** The key of such a row begins with the transaction's id. A zero precedes the message in the value. */
+    void readUncommittedSets(ChannelId channel, Consumer<PrivateWriteSet> reader) throws IOException {
+        readRows(
+                "transientstore",
+                channel + "\0P\0",
+                (key, value) -> PrivateWriteSet.split(
+                                untilZero(key), TxPvtReadWriteSetWithConfigInfo.parseFrom(value.substring(1)))
+                        .forEach(reader));
     }
 
     private interface RowReader {

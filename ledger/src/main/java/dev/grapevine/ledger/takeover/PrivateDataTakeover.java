@@ -2,11 +2,11 @@ package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
-import dev.grapevine.ledger.pvtstore.PushedSet;
-import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -120,9 +119,8 @@ public final class PrivateDataTakeover {
         }
     }
 
-    private void push(ByteString transaction, Map.Entry<Space, ByteString> set) {
-        PushedSet pushed = new PushedSet(transaction, set.getKey(), set.getValue(), takenOver, SENDER, Instant.now());
-        PrivateDataTakeover.<Verdict<ChannelPrivateData.Kept>>await(done -> privateData.keep(pushed, done));
+    private void push(PrivateWriteSet set) {
+        PrivateDataTakeover.<Verdict<Kept>>await(done -> privateData.keep(set, SENDER, done));
     }
 
     private void add(SetId id, ByteString set) {

@@ -13,14 +13,16 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
@@ -140,17 +142,16 @@ class OldSetsTest {
     @Test
     void anEndorserFromOutsideKeepsItsSetForTheMembersUntilTheCommit() {
         Proposed transaction = channel.propose(basic().writePrivate("theirs", SECRET));
-        PushedSet own = new PushedSet(
+        PrivateWriteSet own = new PrivateWriteSet(
                 ByteString.copyFromUtf8(transaction.id()),
                 space("theirs"),
                 SECRET.toByteString(),
                 channel.height(),
-                ByteString.copyFromUtf8("self"),
-                Instant.EPOCH);
+                Optional.empty());
         PvtDataDigest.Builder asked =
                 digest("theirs", new Height(channel.height(), 0)).setTxId(transaction.id());
 
-        PrivateDataChannel.<Verdict<ChannelPrivateData.Kept>>await(done -> channel.data.keepEndorsed(own, done));
+        PrivateDataChannel.<Verdict<Kept>>await(done -> channel.data.keepEndorsed(own, done));
         assertThat(channel.ask(ORG3, asked).get(0).getPayloadList()).containsExactly(SECRET.toByteString());
 
         channel.commit(transaction);

@@ -13,8 +13,10 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
+import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.snapshot.LastBlock;
@@ -97,7 +99,7 @@ final class PrivateDataChannel implements AutoCloseable {
         }
         channel = new HandmadeChannel(store, StateDatabase.LEVELDB);
         data = new ChannelPrivateData(
-                tables, () -> new CurrentState(store, channel.config(), null), this::height, clock);
+                tables, () -> new CurrentState(store, channel.config(), null), this::height, clock, Runnable::run);
         data.upkeep.await();
         Envelope definition = definition(
                 collection("ours", ORG1, ORG2).setMemberOnlyRead(true),
@@ -187,20 +189,15 @@ final class PrivateDataChannel implements AutoCloseable {
         return channel.height();
     }
 
-    Verdict<ChannelPrivateData.Kept> push(String transaction, String collection, ByteString set) {
+    Verdict<Kept> push(String transaction, String collection, ByteString set) {
         return push("peer0", transaction, collection, set, height());
     }
 
-    Verdict<ChannelPrivateData.Kept> push(
-            String sender, String transaction, String collection, ByteString set, long height) {
+    Verdict<Kept> push(String sender, String transaction, String collection, ByteString set, long height) {
         return await(done -> data.keep(
-                new PushedSet(
-                        ByteString.copyFromUtf8(transaction),
-                        space(collection),
-                        set,
-                        height,
-                        ByteString.copyFromUtf8(sender),
-                        clock.wallTime()),
+                new PrivateWriteSet(
+                        ByteString.copyFromUtf8(transaction), space(collection), set, height, Optional.empty()),
+                ByteString.copyFromUtf8(sender),
                 done));
     }
 

@@ -9,7 +9,9 @@ import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
@@ -24,7 +26,6 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.EventLoop;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -224,16 +225,11 @@ class RecordedPrivateDataTest {
         return new Space(set.getNamespaceBytes(), set.getCollectionNameBytes());
     }
 
-    private static Verdict<ChannelPrivateData.Kept> keep(ChannelPrivateData data, PrivatePayload set) {
-        CompletableFuture<Verdict<ChannelPrivateData.Kept>> kept = new CompletableFuture<>();
+    private static Verdict<Kept> keep(ChannelPrivateData data, PrivatePayload set) {
+        CompletableFuture<Verdict<Kept>> kept = new CompletableFuture<>();
         data.keep(
-                new PushedSet(
-                        set.getTxIdBytes(),
-                        space(set),
-                        set.getPrivateRwset(),
-                        set.getPrivateSimHeight(),
-                        ByteString.copyFromUtf8("endorser"),
-                        Instant.parse("2026-12-22T00:00:00Z")),
+                PrivateWriteSet.of(set),
+                ByteString.copyFromUtf8("endorser"),
                 (verdict, failure) -> kept.complete(verdict));
         return kept.join();
     }

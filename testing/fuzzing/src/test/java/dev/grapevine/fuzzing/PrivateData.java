@@ -10,15 +10,14 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.HashedSet;
+import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
-import dev.grapevine.ledger.pvtstore.PushedSet;
-import dev.grapevine.ledger.state.Height;
-import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -30,7 +29,6 @@ import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -143,20 +141,11 @@ final class PrivateData {
         data.find(message.getPrivateReq().getDigestsList(), members -> true, 1 << 20);
         PrivatePayload push = message.getPrivateData().getPayload();
         if (message.hasPrivateData()) {
-            PushedSet set = new PushedSet(
-                    push.getTxIdBytes(),
-                    new Space(push.getNamespaceBytes(), push.getCollectionNameBytes()),
-                    push.getPrivateRwset(),
-                    push.getPrivateSimHeight(),
-                    SENDER,
-                    Instant.EPOCH);
-            PrivateData.<Verdict<ChannelPrivateData.Kept>>await(done -> data.keep(set, done));
+            PrivateData.<Verdict<Kept>>await(done -> data.keep(PrivateWriteSet.of(push), SENDER, done));
         }
         for (PvtDataElement element : message.getPrivateRes().getElementsList()) {
             PvtDataDigest digest = element.getDigest();
-            SetId id = new SetId(
-                    new Height(digest.getBlockSeq(), digest.getSeqInBlock()),
-                    new Space(digest.getNamespaceBytes(), digest.getCollectionBytes()));
+            SetId id = SetId.of(digest);
             PrivateData.<Map<SetId, Receipt>>await(
                     done -> data.offer(Map.of(id, element.getPayloadList()), SENDER, done));
         }
