@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Where Fabric's programs are and where networks may keep their data; from system properties.
  *
- * @param script {@code fabric.lab}: the folder of the {@code lab} script, which starts and stops Fabric's processes
+ * @param script {@code fabric.lab}: the directory of the {@code lab} script, which starts and stops Fabric's processes; by default the one in this module
  * @param binaries {@code fabric.bin}: the folder of {@code peer}, {@code orderer}, {@code configtxgen}, {@code cryptogen},
  *     {@code osnadmin} and {@code discover}
  * @param sampleConfiguration {@code fabric.sampleconfig}: the folder of Fabric's {@code core.yaml} and {@code orderer.yaml};
@@ -16,10 +16,10 @@ import java.util.Optional;
  * @param ordering {@code fabric.ordering}: {@code raft} for one Raft orderer, or {@code bft} for four BFT orderers
  */
 record FabricPrograms(Path script, Path binaries, Path sampleConfiguration, Path work, String ordering) {
-    /** The programs that the properties name; empty if there is no lab. */
+    /** The programs that the properties name; empty if they name none. */
     static Optional<FabricPrograms> given() {
-        return property("fabric.lab")
-                .flatMap(lab -> property("fabric.bin").map(bin -> {
+        Path lab = property("fabric.lab").orElse(Path.of("lab").toAbsolutePath());
+ return property("fabric.bin").map(bin -> {
                     FabricPrograms programs = new FabricPrograms(
                             lab.resolve("lab"),
                             bin,
@@ -30,7 +30,7 @@ record FabricPrograms(Path script, Path binaries, Path sampleConfiguration, Path
                             System.getProperty("fabric.ordering", "raft"));
                     programs.check();
                     return programs;
-                }));
+                });
     }
 
     static FabricPrograms required() {
