@@ -318,6 +318,15 @@
         <configuration>
           <argLine>${test.jvm.arguments}</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <!-- Every class is searched for tests, whatever its name and nesting, and a test that JUnit cannot run fails the build. -->
+          <includes><include>**/*.java</include></includes>
+          <excludes><exclude>none</exclude></excludes>
+          <properties>
+            <configurationParameters>
+              junit.platform.discovery.issue.severity.critical = WARNING
+              jqwik.reporting.onlyFailures = true
+            </configurationParameters>
+          </properties>
           <systemPropertyVariables>
             <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
             <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** References in the documents must lead somewhere. */
 class DocumentsTest {
-    private static final Path TOP = Path.of("..");
+    private static final Path TOP = SourceTree.TOP;
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
@@ -63,7 +63,7 @@ class DocumentsTest {
     void everyPageAndSectionThatTheSourcesCiteExists() {
         List<String> sections = matches(SECTION, read(TOP.resolve("docs/fabric-protocol.md")));
 
-        assertThat(sources()).allSatisfy(source -> {
+        assertThat(SourceTree.javaFiles()).allSatisfy(source -> {
             String text = read(source);
             assertThat(matches(CITED_PAGE, text)).allMatch(page -> Files.exists(TOP.resolve(page)));
             assertThat(matches(CITED_SECTION, text)).isSubsetOf(sections);
@@ -84,7 +84,7 @@ class DocumentsTest {
 
     @Test
     void everyNameInTheTextsOnTheCodeIsInTheSources() {
-        Set<String> names = sources()
+        Set<String> names = SourceTree.javaFiles().stream()
                 .flatMap(file -> matches(NAME, read(file)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         List<Path> texts = Stream.of("protocol.md", "simulation.md", "decisions.md")
@@ -100,30 +100,14 @@ class DocumentsTest {
     private static List<Path> documents() {
         return Stream.concat(
                         Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md").map(TOP::resolve),
-                        files(TOP.resolve("docs"), ".md"))
+                        SourceTree.files(TOP.resolve("docs"), ".md"))
                 .toList();
     }
 
     private static Set<String> classes() {
-        return sources()
+        return SourceTree.javaFiles().stream()
                 .map(file -> file.getFileName().toString().replace(".java", ""))
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Stream<Path> sources() {
-        try (Stream<Path> folders = Files.find(TOP, 3, (path, is) -> is.isDirectory() && path.endsWith("src"))) {
-            return folders.flatMap(sources -> files(sources, ".java")).toList().stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Stream<Path> files(Path folder, String ending) {
-        try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(file -> file.toString().endsWith(ending)).toList().stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static List<String> matches(Pattern pattern, String text) {

@@ -6,16 +6,19 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
@@ -94,7 +97,6 @@ class HouseRulesTest {
                         .should()
                         .dependOnClassesThat()
                         .resideInAPackage("dev.grapevine." + other + "..")
-                        .allowEmptyShould(true)
                         .check(classes)));
     }
 
@@ -157,7 +159,6 @@ class HouseRulesTest {
                         ThreadLocalRandom.class,
                         Random.class,
                         SecureRandom.class)
-                .allowEmptyShould(true)
                 .check(classes);
     }
 
@@ -169,7 +170,6 @@ class HouseRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.grpc..", "java.net..", "java.nio.file..")
-                .allowEmptyShould(true)
                 .check(classes);
     }
 
@@ -180,11 +180,19 @@ class HouseRulesTest {
 
     @Test
     void packagesOfAModuleFormNoCycles() {
-        MAY_USE.keySet()
-                .forEach(module -> slices().matching("dev.grapevine." + module + ".(*)..")
-                        .should()
-                        .beFreeOfCycles()
-                        .allowEmptyShould(true)
-                        .check(classes));
+        slices().matching("dev.grapevine.(*).(*)..").should().beFreeOfCycles().check(classes);
+    }
+
+    @Test
+    void noPackageHasMoreThanFortyFiles() {
+        Map<Path, Long> files = new TreeMap<>();
+        for (Path source : SourceTree.javaFiles()) {
+            files.merge(source.getParent(), 1L, Long::sum);
+        }
+
+        assertThat(files)
+                .isNotEmpty()
+                .allSatisfy((name, count) ->
+                        assertThat(count).as("files in %s", name).isLessThanOrEqualTo(40));
     }
 }

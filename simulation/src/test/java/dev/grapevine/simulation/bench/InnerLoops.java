@@ -1,17 +1,19 @@
 package dev.grapevine.simulation.bench;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** Runs the JMH benchmarks of this package. Its name keeps it out of the test suite; docs/performance.md tells how to start it. */
+/** Runs the JMH benchmarks of this package. docs/performance.md says how to start it. */
+@EnabledIfSystemProperty(named = "loops", matches = ".+")
 class InnerLoops {
     @Test
     void measure() throws RunnerException {
         new Runner(new OptionsBuilder()
-                        .include(System.getProperty("loops", "Benchmark"))
+                        .include(System.getProperty("loops"))
                         .forks(1)
                         .warmupIterations(3)
                         .measurementIterations(3)

@@ -19,18 +19,18 @@ record FabricPrograms(Path script, Path binaries, Path sampleConfiguration, Path
     /** The programs that the properties name; empty if they name none. */
     static Optional<FabricPrograms> given() {
         Path lab = property("fabric.lab").orElse(Path.of("lab").toAbsolutePath());
- return property("fabric.bin").map(bin -> {
-                    FabricPrograms programs = new FabricPrograms(
-                            lab.resolve("lab"),
-                            bin,
-                            property("fabric.sampleconfig").orElse(bin.resolveSibling("config")),
-                            property("fabric.work")
-                                    .orElse(Path.of(System.getProperty("java.io.tmpdir"))
-                                            .toAbsolutePath()),
-                            System.getProperty("fabric.ordering", "raft"));
-                    programs.check();
-                    return programs;
-                });
+        return property("fabric.bin").map(bin -> {
+            FabricPrograms programs = new FabricPrograms(
+                    lab.resolve("lab"),
+                    bin,
+                    property("fabric.sampleconfig").orElse(bin.resolveSibling("config")),
+                    property("fabric.work")
+                            .orElse(Path.of(System.getProperty("java.io.tmpdir"))
+                                    .toAbsolutePath()),
+                    System.getProperty("fabric.ordering", "raft"));
+            programs.check();
+            return programs;
+        });
     }
 
     static FabricPrograms required() {

@@ -6,7 +6,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Skips a scenario where there is no Fabric. */
 final class LabCondition implements ExecutionCondition {
-    static final String MISSING = "needs real Fabric programs: give -Dfabric.bin=DIR (with peer, orderer and so on); see docs/interop.md";
+    static final String MISSING =
+            "needs real Fabric programs: give -Dfabric.bin=DIR (with peer, orderer and so on); see docs/interop.md";
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

@@ -15,7 +15,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 
 /** The scan against a model of the rule that shares nothing with it: parse as Go does, serialise as Go does, compare. */
-class TransactionScanProperties {
+class TransactionScanPropertiesTest {
     @Property(tries = 20_000)
     void agreesWithParsingAndSerialisingAsGoDoes(@ForAll("entries") byte[] entry) {
         assertThat(TransactionScan.isWellFormed(ByteString.copyFrom(entry)))
@@ -66,7 +66,7 @@ class TransactionScanProperties {
         Arbitrary<Integer> types = Arbitraries.of(0, 1, 2, 2, 2, 3, 3, 4, 5, 6, 7);
         Arbitrary<Integer> padding = Arbitraries.of(0, 0, 0, 0, 1, 2);
         Arbitrary<Integer> content = Arbitraries.integers().between(0, 3);
-        return Combinators.combine(numbers, types, padding, padding, content).as(TransactionScanProperties::field);
+        return Combinators.combine(numbers, types, padding, padding, content).as(TransactionScanPropertiesTest::field);
     }
 
     private static byte[] field(int number, int type, int tagPadding, int valuePadding, int content) {

@@ -9,7 +9,7 @@ import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 
 /** Once the network is quiet, exactly one peer leads and goes on leading, whatever happened before. */
-class ElectionProperties {
+class ElectionPropertiesTest {
     @Property(tries = 200)
     void afterLossPartitionsAndYieldsExactlyOneLeads(
             @ForAll long seed,
