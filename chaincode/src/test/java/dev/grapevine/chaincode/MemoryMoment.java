@@ -1,27 +1,32 @@
 package dev.grapevine.chaincode;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.simulator.LedgerMoment;
-import dev.grapevine.ledger.simulator.PastWrite;
-import dev.grapevine.ledger.simulator.PrivateCursor;
-import dev.grapevine.ledger.simulator.PrivateValue;
+import dev.grapevine.ledger.state.EntryCursor;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.KeyOrder;
+import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.PrivateValues;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state in memory, without private values and history.
+ * A state in memory, without history.
  *
  * @param whenClosed tells a test that the snapshot is released
  */
-record MemoryMoment(Function<Space, NavigableMap<ByteString, StateEntry>> spaces, Object revision, Runnable whenClosed)
+record MemoryMoment(
+        Function<Space, NavigableMap<ByteString, StateEntry>> spaces,
+        PrivateValues privateValues,
+        Object revision,
+        Runnable whenClosed)
         implements LedgerMoment {
     @Override
     public @Nullable StateEntry get(Space space, ByteString key) {
@@ -36,42 +41,10 @@ record MemoryMoment(Function<Space, NavigableMap<ByteString, StateEntry>> spaces
 
     @Override
     public KeyCursor scan(ByteString namespace, ByteString start, ByteString end) {
-        Iterator<Map.Entry<ByteString, StateEntry>> rows =
-                spaces.apply(Space.ofPublic(namespace)).tailMap(start).entrySet().stream()
-                        .takeWhile(row -> end.isEmpty()
-                                || ByteString.unsignedLexicographicalComparator()
-                                                .compare(row.getKey(), end)
-                                        < 0)
-                        .iterator();
-        return new KeyCursor() {
-            private Map.Entry<ByteString, StateEntry> row;
-
-            @Override
-            public boolean next() {
-                row = rows.hasNext() ? rows.next() : null;
-                return row != null;
-            }
-
-            @Override
-            public ByteString key() {
-                return row.getKey();
-            }
-
-            @Override
-            public Height version() {
-                return entry().version();
-            }
-
-            @Override
-            public StateEntry entry() {
-                return row.getValue();
-            }
-
-            @Override
-            public void close() {
-                // Nothing is held.
-            }
-        };
+        return EntryCursor.of(spaces.apply(Space.ofPublic(namespace)).tailMap(start).entrySet().stream()
+                .takeWhile(row -> end.isEmpty() || KeyOrder.BYTES.compare(row.getKey(), end) < 0)
+                .map(row -> new KeyedEntry(row.getKey(), row.getValue()))
+                .iterator());
     }
 
     @Override
@@ -85,17 +58,17 @@ record MemoryMoment(Function<Space, NavigableMap<ByteString, StateEntry>> spaces
     }
 
     @Override
-    public @Nullable PrivateValue privateValue(Space collection, ByteString key) {
-        return null;
+    public @Nullable StateEntry privateValue(Space collection, ByteString key) {
+        return privateValues.get(collection, key);
     }
 
     @Override
-    public PrivateCursor scanPrivate(Space collection, ByteString start, ByteString end) {
-        return PrivateCursor.NONE;
+    public KeyCursor scanPrivate(Space collection, ByteString start, ByteString end) {
+        return privateValues.scan(collection, start, end);
     }
 
     @Override
-    public Iterator<PastWrite> history(ByteString chaincode, ByteString key) {
+    public Iterator<KeyModification> history(ByteString chaincode, ByteString key) {
         return Collections.emptyIterator();
     }
 

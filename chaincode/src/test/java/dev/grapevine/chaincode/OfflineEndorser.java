@@ -32,6 +32,7 @@ import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
@@ -79,6 +80,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     public final FairLimit memory;
     public Optional<Rejection> stranger = Optional.empty();
     public Optional<RuntimeException> readFault = Optional.empty();
+    public PrivateValues privateValues = PrivateValues.NONE;
     public boolean hasState = true;
     public int openMoments;
 
@@ -256,7 +258,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
             throw new IllegalStateException("the state is being computed");
         }
         openMoments++;
-        return new MemoryMoment(this::keys, revision, () -> openMoments--);
+        return new MemoryMoment(this::keys, privateValues, revision, () -> openMoments--);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.grapevine.chaincode.conversation;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.simulator.RetryLaterException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
     private final Queue<ChaincodeMessage> unanswered = new ArrayDeque<>();
 
     private final CompletableFuture<ChaincodeMessage> last = new CompletableFuture<>();
-    private boolean calling;
+    private boolean parked;
     private boolean hasLogged;
     private Runnable stopTimer = () -> {};
 
@@ -122,7 +123,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
     }
 
     private void proceed() {
-        while (!calling && !unanswered.isEmpty()) {
+        while (!parked && !unanswered.isEmpty()) {
             answer(unanswered.element());
         }
     }
@@ -139,12 +140,18 @@ public final class Conversation implements ChaincodeStream.Transaction {
                         "chaincode",
                         stream.id().text())
                 .increment();
+        serve(request, begun);
+    }
+
+    private void serve(ChaincodeMessage request, long begun) {
         try {
             if (request.getType() == ChaincodeMessage.Type.INVOKE_CHAINCODE) {
                 call(request, begun);
             } else {
                 reply(request, state.answer(request.getType(), request.getPayload()), begun);
             }
+        } catch (RetryLaterException e) {
+            retry(request, e.ready(), begun);
         } catch (EndorsementException e) {
             refuse(request, e.text(), begun);
         } catch (MemoryAccount.ExceededException | IllegalStateException e) {
@@ -154,6 +161,18 @@ public final class Conversation implements ChaincodeStream.Transaction {
             log.error("a request of chaincode {} could not be answered", invocation.chaincode(), e);
             fail("this peer has failed at " + request.getType() + ": " + e);
         }
+    }
+
+    /** Parks a request, and with it those behind it, without holding a thread. */
+    private void retry(ChaincodeMessage request, CompletableFuture<?> ready, long begun) {
+        parked = true;
+        CompletableFuture<?> unused = ready.whenComplete((done, failure) -> lane.execute(() -> {
+            parked = false;
+            if (!last.isDone()) {
+                serve(request, begun);
+                proceed();
+            }
+        }));
     }
 
     private void reply(ChaincodeMessage request, ByteString payload, long begun) {
@@ -196,14 +215,14 @@ public final class Conversation implements ChaincodeStream.Transaction {
     private void call(ChaincodeMessage request, long begun) {
         ChaincodeSpec callee = StateRequests.parse(request.getPayload(), ChaincodeSpec.getDefaultInstance());
         CompletableFuture<ChaincodeMessage> answer = calls.call(callee, invocation);
-        calling = true;
+        parked = true;
         CompletableFuture<ChaincodeMessage> unused =
                 answer.whenComplete((said, failure) -> lane.execute(() -> returned(request, said, failure, begun)));
     }
 
     private void returned(
             ChaincodeMessage request, @Nullable ChaincodeMessage answer, @Nullable Throwable failure, long begun) {
-        calling = false;
+        parked = false;
         if (last.isDone()) {
             return;
         }

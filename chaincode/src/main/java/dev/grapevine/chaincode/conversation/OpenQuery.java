@@ -20,6 +20,11 @@ final class OpenQuery implements AutoCloseable {
         @Nullable
         ByteString next();
 
+        /** The memory that is held for later results, beyond that of the next batch. */
+        default long heldBytes() {
+            return 0;
+        }
+
         @Override
         void close();
     }
@@ -31,7 +36,7 @@ final class OpenQuery implements AutoCloseable {
     private List<ByteString> pending = new ArrayList<>();
     private int taken;
 
-    /** For the results of the last answer; the cursor holds about as many for the next answer. */
+    /** For the results of the last answer, of which the cursor holds about as many for the next, and for what it holds beyond those. */
     private long charged;
 
     private OpenQuery(Results results, MemoryAccount memory, int limit, int batch) {
@@ -70,6 +75,9 @@ final class OpenQuery implements AutoCloseable {
             } else {
                 batchOfResults.add(next);
             }
+        }
+        if (more && results.heldBytes() > 0) {
+            charged += memory.charge((int) Math.min(Integer.MAX_VALUE, results.heldBytes()));
         }
         QueryResponse.Builder answer =
                 QueryResponse.newBuilder().setHasMore(more).setId(id);

@@ -1,12 +1,12 @@
 package dev.grapevine.chaincode.conversation;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.simulator.PastWrite;
-import dev.grapevine.ledger.simulator.PrivateCursor;
+import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.form.ClaimedTime;
 import dev.grapevine.ledger.simulator.RangeScan;
+import dev.grapevine.ledger.state.KeyCursor;
 import java.util.Iterator;
 import org.hyperledger.fabric.protos.ledger.queryresult.KV;
-import org.hyperledger.fabric.protos.ledger.queryresult.KeyModification;
 import org.jspecify.annotations.Nullable;
 
 /** Results in the forms that chaincodes get. */
@@ -41,11 +41,16 @@ final class QueryResults {
         };
     }
 
-    static OpenQuery.Results of(PrivateCursor keys, ByteString namespace) {
+    static OpenQuery.Results of(KeyCursor keys, ByteString namespace) {
         return new OpenQuery.Results() {
             @Override
             public @Nullable ByteString next() {
                 return keys.next() ? keyAndValue(namespace, keys.key(), keys.value()) : null;
+            }
+
+            @Override
+            public long heldBytes() {
+                return keys.heldBytes();
             }
 
             @Override
@@ -55,21 +60,21 @@ final class QueryResults {
         };
     }
 
-    static OpenQuery.Results of(Iterator<PastWrite> changes) {
+    private static ByteString message(KeyModification change) {
+        return org.hyperledger.fabric.protos.ledger.queryresult.KeyModification.newBuilder()
+                .setTxId(change.transactionId())
+                .setValue(change.value())
+                .setTimestamp(ClaimedTime.toMessage(change.timestamp()))
+                .setIsDelete(change.isDeletion())
+                .build()
+                .toByteString();
+    }
+
+    static OpenQuery.Results of(Iterator<KeyModification> changes) {
         return new OpenQuery.Results() {
             @Override
             public @Nullable ByteString next() {
-                if (!changes.hasNext()) {
-                    return null;
-                }
-                PastWrite change = changes.next();
-                return KeyModification.newBuilder()
-                        .setTxId(change.transactionId())
-                        .setValue(change.value())
-                        .setTimestamp(change.timestamp())
-                        .setIsDelete(change.isDeletion())
-                        .build()
-                        .toByteString();
+                return changes.hasNext() ? message(changes.next()) : null;
             }
 
             @Override

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.grapevine.chaincode.conversation.PrivateAccess.Use;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
@@ -110,14 +111,22 @@ final class StateRequests implements AutoCloseable {
         request.getKeysList().asByteStringList().forEach(simulator::requireStorable);
         GetStateMultipleResult.Builder values = GetStateMultipleResult.newBuilder();
         long charged = 0;
-        for (ByteString key : request.getKeysList().asByteStringList()) {
-            ByteString value = get(request.getCollection(), key);
-            // The entry in the read set stays charged, the value only while the answer is built.
-            long unused = invocation.memory().charge(0);
-            charged += invocation.memory().charge(value.size());
-            values.addValues(value);
+        long entries = 0;
+        try {
+            for (ByteString key : request.getKeysList().asByteStringList()) {
+                ByteString value = get(request.getCollection(), key);
+                // The entry in the read set stays charged, the value only while the answer is built.
+                entries += invocation.memory().charge(0);
+                charged += invocation.memory().charge(value.size());
+                values.addValues(value);
+            }
+        } catch (RetryLaterException e) {
+            // The next attempt charges for the same entries again.
+            charged += entries;
+            throw e;
+        } finally {
+            invocation.memory().refund(charged);
         }
-        invocation.memory().refund(charged);
         return values.build().toByteString();
     }
 

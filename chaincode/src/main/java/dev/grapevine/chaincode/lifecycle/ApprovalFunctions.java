@@ -9,7 +9,7 @@ import dev.grapevine.chaincode.definition.ChaincodeParameters.Field;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.ledger.simulator.PrivateCursor;
+import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.proto.Sha256;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -122,7 +122,7 @@ record ApprovalFunctions(LifecycleCall call) {
     QueryApprovedChaincodeDefinitionsResult queryAll() {
         QueryApprovedChaincodeDefinitionsResult.Builder result = QueryApprovedChaincodeDefinitionsResult.newBuilder();
         ByteString start = ByteString.copyFromUtf8(DefinitionKeys.METADATA);
-        try (PrivateCursor keys = call.state()
+        try (KeyCursor keys = call.state()
                 .moment()
                 .scanPrivate(DefinitionKeys.ofOrganisation(call.peer().mspId()), start, ByteString.EMPTY)) {
             while (keys.next() && keys.key().startsWith(start)) {

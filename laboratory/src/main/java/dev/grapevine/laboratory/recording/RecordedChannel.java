@@ -6,14 +6,13 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.Replay;
+import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.form.ClaimedTime;
 import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.simulator.LedgerMoment;
-import dev.grapevine.ledger.simulator.PastWrite;
-import dev.grapevine.ledger.simulator.PrivateCursor;
-import dev.grapevine.ledger.simulator.PrivateValue;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
@@ -45,7 +44,7 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
     private final RecordedPrivateData privateData;
     private final RocksStateStore store;
     private final Replay replay;
-    private final Map<Key, Deque<PastWrite>> history = new HashMap<>();
+    private final Map<Key, Deque<KeyModification>> history = new HashMap<>();
 
     /** @param blocks from the genesis block on */
     RecordedChannel(ChannelId name, Iterator<Block> blocks, RecordedPrivateData privateData) {
@@ -69,14 +68,14 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
     private void committed(ValidatedBlock block) {
         for (int index = 0; index < block.codes().size(); index++) {
             if (block.codes().byteAt(index) == TxValidationCode.VALID_VALUE) {
-                remember(block.block().getData().getData(index));
+                remember(block.block().getData().getData(index), new Height(block.number(), index));
                 privateData.apply(new Height(block.number(), index));
             }
         }
         privateData.follow(store);
     }
 
-    private void remember(ByteString envelope) {
+    private void remember(ByteString envelope, Height place) {
         Invocation invocation = TransactionParser.parse(envelope).invocation();
         if (invocation == null) {
             return;
@@ -88,8 +87,12 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
         for (ReadWriteSet.Namespace chaincode : invocation.changes().namespaces()) {
             for (KeyAccess.Write write : chaincode.publicKeys().writes()) {
                 history.computeIfAbsent(new Key(chaincode.name(), write.key()), first -> new ArrayDeque<>())
-                        .addFirst(new PastWrite(
-                                header.getTxId(), write.value(), header.getTimestamp(), write.isDeletion()));
+                        .addFirst(new KeyModification(
+                                place,
+                                header.getTxId(),
+                                ClaimedTime.of(header.getTimestamp()),
+                                write.value(),
+                                write.isDeletion()));
             }
         }
     }
@@ -142,17 +145,17 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
         }
 
         @Override
-        public @Nullable PrivateValue privateValue(Space collection, ByteString key) {
+        public @Nullable StateEntry privateValue(Space collection, ByteString key) {
             return privateData.get(collection, key);
         }
 
         @Override
-        public PrivateCursor scanPrivate(Space collection, ByteString start, ByteString end) {
+        public KeyCursor scanPrivate(Space collection, ByteString start, ByteString end) {
             return privateData.scan(collection, start, end);
         }
 
         @Override
-        public Iterator<PastWrite> history(ByteString chaincode, ByteString key) {
+        public Iterator<KeyModification> history(ByteString chaincode, ByteString key) {
             return history.getOrDefault(new Key(chaincode, key), new ArrayDeque<>())
                     .iterator();
         }

@@ -1,14 +1,15 @@
 package dev.grapevine.laboratory.recording;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.simulator.PrivateCursor;
-import dev.grapevine.ledger.simulator.PrivateValue;
+import dev.grapevine.ledger.state.EntryCursor;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.proto.Sha256;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The private values of one channel that a recorded peer had, as they were after each block. */
 final class RecordedPrivateData {
     private final Map<Height, TxPvtReadWriteSet> sets;
-    private final Map<Space, NavigableMap<ByteString, PrivateValue>> values = new HashMap<>();
+    private final Map<Space, NavigableMap<ByteString, StateEntry>> values = new HashMap<>();
 
     /** @param sets what each transaction has written, by its place */
     RecordedPrivateData(Map<Height, TxPvtReadWriteSet> sets) {
@@ -43,17 +44,18 @@ final class RecordedPrivateData {
         }
     }
 
-    private static void apply(NavigableMap<ByteString, PrivateValue> keys, KVRWSet set, Height place) {
+    private static void apply(NavigableMap<ByteString, StateEntry> keys, KVRWSet set, Height place) {
         for (KVWrite write : set.getWritesList()) {
-            keys.put(write.getKeyBytes(), new PrivateValue(write.getValue(), place));
+            keys.put(write.getKeyBytes(), new StateEntry(write.getValue(), ByteString.EMPTY, place));
         }
         for (KVMetadataWrite write : set.getMetadataWritesList()) {
             // Only the metadata is new, and the value is that of the new version.
-            keys.computeIfPresent(write.getKeyBytes(), (key, before) -> new PrivateValue(before.value(), place));
+            keys.computeIfPresent(
+                    write.getKeyBytes(), (key, before) -> new StateEntry(before.value(), ByteString.EMPTY, place));
         }
     }
 
-    private NavigableMap<ByteString, PrivateValue> of(Space collection) {
+    private NavigableMap<ByteString, StateEntry> of(Space collection) {
         return values.computeIfAbsent(
                 collection, first -> new TreeMap<>(ByteString.unsignedLexicographicalComparator()));
     }
@@ -66,43 +68,15 @@ final class RecordedPrivateData {
     }
 
     @Nullable
-    PrivateValue get(Space collection, ByteString key) {
+    StateEntry get(Space collection, ByteString key) {
         return of(collection).get(key);
     }
 
-    PrivateCursor scan(Space collection, ByteString start, ByteString end) {
-        NavigableMap<ByteString, PrivateValue> from = of(collection).tailMap(start, true);
-        Iterator<Map.Entry<ByteString, PrivateValue>> keys =
-                (end.isEmpty() ? from : from.headMap(end, false)).entrySet().iterator();
-        return new PrivateCursor() {
-            private ByteString key = ByteString.EMPTY;
-            private ByteString value = ByteString.EMPTY;
-
-            @Override
-            public boolean next() {
-                if (!keys.hasNext()) {
-                    return false;
-                }
-                Map.Entry<ByteString, PrivateValue> next = keys.next();
-                key = next.getKey();
-                value = next.getValue().value();
-                return true;
-            }
-
-            @Override
-            public ByteString key() {
-                return key;
-            }
-
-            @Override
-            public ByteString value() {
-                return value;
-            }
-
-            @Override
-            public void close() {
-                // Nothing is held.
-            }
-        };
+    KeyCursor scan(Space collection, ByteString start, ByteString end) {
+        NavigableMap<ByteString, StateEntry> from = of(collection).tailMap(start, true);
+        return EntryCursor.of((end.isEmpty() ? from : from.headMap(end, false))
+                .entrySet().stream()
+                        .map(next -> new KeyedEntry(next.getKey(), next.getValue()))
+                        .iterator());
     }
 }

@@ -10,9 +10,9 @@ import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
-import dev.grapevine.ledger.simulator.PrivateValues;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.ChannelState;
+import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -277,7 +277,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      */
     public LedgerMoment moment() {
         return currentState()
-                .moment(privateData().map(ChannelPrivateData::values).orElse(PrivateValues.NONE), database);
+                .moment(snapshot -> privateData == null ? PrivateValues.NONE : privateData.values(snapshot), database);
     }
 
     /** The world state, for readers that may block; empty for a ledger that does not validate. */

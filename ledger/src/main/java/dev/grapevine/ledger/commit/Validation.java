@@ -131,7 +131,7 @@ final class Validation implements BlockWriter {
     }
 
     ChannelState channelState() {
-        return new ChannelState(chain, state, () -> obstacle);
+        return new ChannelState(state, () -> obstacle);
     }
 
     /**

@@ -10,6 +10,13 @@ public final class ClaimedTime {
 
     private ClaimedTime() {}
 
+    public static Timestamp toMessage(Instant time) {
+        return Timestamp.newBuilder()
+                .setSeconds(time.getEpochSecond())
+                .setNanos(time.getNano())
+                .build();
+    }
+
     /** The nearest time that Java knows. */
     public static Instant of(Timestamp claimed) {
         return Instant.ofEpochSecond(Math.max(FIRST, Math.min(LAST, claimed.getSeconds())), claimed.getNanos());

@@ -14,11 +14,14 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.simulator.PrivateValues;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.ChannelState;
+import dev.grapevine.ledger.statedb.PrivateValues;
+import dev.grapevine.ledger.statedb.StateSnapshot;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Instant;
@@ -58,7 +61,6 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
     private final PrivateIntake intake;
     private final PushWriter writer;
     private final Executor readers;
-    final StoredPrivateValues values;
     final PrivateUpkeep upkeep;
 
     /**
@@ -77,7 +79,6 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         this.scan = new MissingScan(tables, state);
         this.intake = new PrivateIntake(tables, state, height, scan);
         this.writer = new PushWriter(tables.channel.name(), tables.chain::syncLog);
-        this.values = new StoredPrivateValues(tables, () -> state.get().store());
         this.upkeep = new PrivateUpkeep(tables, state, scan, clock);
     }
 
@@ -206,13 +207,18 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
 
     /** The entry of a private key with its plain value; empty if the key does not exist or its value is not here. */
     public Optional<StateEntry> value(Space collection, ByteString key) {
-        return values.value(collection, key);
+        try (StateSnapshot snapshot = tables.state.snapshot()) {
+            return new StoredPrivateValues(tables, snapshot).stored(collection, key);
+        }
     }
 
     /** Consecutive keys whose values are here, as {@link ChannelState#range} gives public keys. Reads the whole collection. */
-    public List<ChannelState.KeyedEntry> range(
-            Space collection, ByteString start, ByteString end, int limit, long maxBytes) {
-        return values.range(collection, start, end, limit, maxBytes);
+    public List<KeyedEntry> range(Space collection, ByteString start, ByteString end, int limit, long maxBytes) {
+        try (StateSnapshot snapshot = tables.state.snapshot();
+                KeyCursor keys =
+                        new PrivateRange(new StoredPrivateValues(tables, snapshot), snapshot, collection, start, end)) {
+            return keys.take(limit, maxBytes);
+        }
     }
 
     @Override
@@ -246,9 +252,9 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         return page;
     }
 
-    /** The private values, for simulations. */
-    public PrivateValues values() {
-        return values;
+    /** The private values of a snapshot, for one simulation. */
+    public PrivateValues values(StateSnapshot snapshot) {
+        return new StoredPrivateValues(tables, snapshot);
     }
 
     @Override

@@ -121,6 +121,7 @@ final class PrivateRows {
 
     /** The value of such a row. */
     static ByteString valueOf(byte[] row) {
-        return StateKeys.privateValue(row);
+        int start = Integer.BYTES + ByteBuffer.wrap(row).getInt();
+        return ByteString.copyFrom(row, start, row.length - start);
     }
 }

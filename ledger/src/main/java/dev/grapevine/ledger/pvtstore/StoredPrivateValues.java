@@ -2,185 +2,159 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
-import dev.grapevine.ledger.simulator.PrivateCursor;
-import dev.grapevine.ledger.simulator.PrivateValue;
-import dev.grapevine.ledger.simulator.PrivateValues;
-import dev.grapevine.ledger.state.Height;
-import dev.grapevine.ledger.state.KeyOrder;
+import dev.grapevine.ledger.simulator.RetryLaterException;
+import dev.grapevine.ledger.simulator.Simulator;
+import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.ledger.statedb.ChannelState;
-import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.ledger.statedb.PrivateValues;
+import dev.grapevine.ledger.statedb.StateSnapshot;
 import dev.grapevine.proto.Sha256;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksIterator;
 
 /**
- * The private values of a ledger. A value counts if its hash is the one that the state has now, whatever the versions.
- * These are the values after the newest block; a simulation's snapshot turns to them for what its snapshot lacks, and for ranges.
+ * The private values that belong to a snapshot of the state. A value counts if its hash is the one that the snapshot has, whatever the
+ * versions. A block is committed without waiting for its private data, so such a value may also reach the database after the snapshot was
+ * taken. One thread at a time.
  */
-record StoredPrivateValues(PrivateTables tables, Supplier<RocksStateStore> state) implements PrivateValues {
-    /** How long a simulation waits for a value that is being fetched. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-    /** A set that has been missing for longer is not about to come. */
-    private static final Duration FRESH = Duration.ofSeconds(10);
-    /** Keys that a scan looks for in one pass over a collection, whose rows are in the order of their hashes. */
-    private static final int KEYS_A_PASS = 100_000;
+final class StoredPrivateValues implements PrivateValues {
+    /** How long a simulation waits for private data that is being pulled. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** The entry of a private key with its plain value; empty if the key does not exist or its value is not here. */
-    Optional<StateEntry> value(Space collection, ByteString key) {
-        ByteString hash = Sha256.of(key);
-        return Optional.ofNullable(state.get().get(collection, hash))
-                .flatMap(hashed -> tables.chain
-                        .use(open -> Optional.ofNullable(
-                                TableRows.get(open, Table.PRIVATE_KEYS, StateKeys.entry(collection, hash))))
-                        .map(PrivateRows::valueOf)
-                        .filter(value -> Sha256.of(value).equals(hashed.value()))
-                        .map(value -> new StateEntry(value, hashed.metadata(), hashed.version())));
+    /** A private write set that has been missing for longer is not about to arrive. */
+    private static final Duration FRESH = Duration.ofSeconds(10);
+
+    /** A range query looks at this many of the newest missing write sets. */
+    private static final int MAX_FRESH = 10_000;
+
+    private final PrivateTables tables;
+    private final StateSnapshot snapshot;
+    private final long freshSince;
+    private final Set<SetId> awaited = new HashSet<>();
+
+    StoredPrivateValues(PrivateTables tables, StateSnapshot snapshot) {
+        this.tables = tables;
+        this.snapshot = snapshot;
+        this.freshSince = tables.now().minus(FRESH).getEpochSecond();
+    }
+
+    /** The entry of a private key with its plain value; empty if the key does not exist or the snapshot lacks its value. */
+    Optional<StateEntry> stored(Space collection, ByteString key) {
+        ByteString keyHash = Sha256.of(key);
+        return snapshot.get(Table.PRIVATE_KEYS, StateKeys.entry(collection, keyHash))
+                .flatMap(row -> matching(collection, keyHash, PrivateRows.valueOf(row)));
+    }
+
+    private Optional<StateEntry> matching(Space collection, ByteString keyHash, ByteString value) {
+        return snapshot.entry(collection, keyHash)
+                .filter(hashed -> hashed.value().equals(Sha256.of(value)))
+                .map(hashed -> new StateEntry(value, hashed.metadata(), hashed.version()));
     }
 
     @Override
-    public @Nullable PrivateValue get(Space collection, ByteString key) {
-        return value(collection, key)
-                .or(() -> awaitValue(collection, key))
-                .map(entry -> new PrivateValue(entry.value(), entry.version()))
-                .orElse(null);
+    public @Nullable StateEntry get(Space collection, ByteString key) {
+        return stored(collection, key).or(() -> late(collection, key)).orElse(null);
     }
 
-    /** A Go peer would have held the commit back for the value, so applications read right after a commit and expect it to be there. */
-    private Optional<StateEntry> awaitValue(Space collection, ByteString key) {
-        Height version = state.get().version(collection, Sha256.of(key));
-        if (version == null) {
-            return Optional.empty();
+    /** Looks for a value that has arrived since the snapshot: in the key's row or, if that was overwritten meanwhile, in the write set. */
+    private Optional<StateEntry> late(Space collection, ByteString key) {
+        ByteString keyHash = Sha256.of(key);
+        return snapshot.entry(collection, keyHash).flatMap(hashed -> {
+            SetId set = new SetId(hashed.version(), collection);
+            await(List.of(set));
+            return tables.chain
+                    .use(open -> Optional.ofNullable(
+                            TableRows.get(open, Table.PRIVATE_KEYS, StateKeys.entry(collection, keyHash))))
+                    .flatMap(row -> matching(collection, keyHash, PrivateRows.valueOf(row)))
+                    .or(() -> entries(set, key::equals).map(KeyedEntry::entry).findFirst());
+        });
+    }
+
+    /** The wanted keys of a write set that is stored by now, as far as the snapshot has the hashes of their values. */
+    private Stream<KeyedEntry> entries(SetId set, Predicate<ByteString> wanted) {
+        return tables.set(set).flatMap(PrivateSet::read).stream()
+                .flatMap(stored -> stored.writes().stream())
+                .filter(write -> wanted.test(write.key()))
+                .flatMap(write -> matching(set.collection(), write.keyHash(), write.value())
+                        .map(entry -> new KeyedEntry(write.key(), entry))
+                        .stream());
+    }
+
+    /**
+     * Has the caller retry when those of the write sets that are being pulled have arrived, once for each set. A Go peer would have held the
+     * commit back for them, so applications read right after a commit and expect the values to be there.
+     */
+    private void await(List<SetId> sets) {
+        Set<SetId> lacking = ConcurrentHashMap.newKeySet();
+        sets.stream().filter(awaited::add).forEach(lacking::add);
+        if (lacking.isEmpty()) {
+            return;
         }
-        SetId wanted = new SetId(version, collection);
-        CompletableFuture<Boolean> arrival = new CompletableFuture<>();
+        CompletableFuture<Boolean> ready = new CompletableFuture<>();
         Runnable stop = tables.listen(new PrivateDataListener() {
             @Override
             public void arrived(SetId set, List<ByteString> keys) {
-                if (set.equals(wanted)) {
-                    arrival.complete(true);
+                if (lacking.remove(set) && lacking.isEmpty()) {
+                    ready.complete(true);
                 }
             }
         });
-        try {
-            long oldest = tables.now().minus(FRESH).getEpochSecond();
-            if (tables.note(wanted).filter(note -> note.since() >= oldest).isPresent()) {
-                arrival.completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-                        .join();
-            }
-        } finally {
-            stop.run();
+        CompletableFuture<Boolean> unused = ready.completeOnTimeout(false, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((arrived, failure) -> stop.run());
+        // The notes are read after the listener is in place, so that no arrival falls between the two.
+        lacking.removeIf(set ->
+                tables.note(set).filter(note -> note.since() >= freshSince).isEmpty());
+        if (!lacking.isEmpty()) {
+            throw new RetryLaterException(Simulator.NOT_AVAILABLE, ready);
         }
-        return value(collection, key);
+        ready.complete(true);
     }
 
     @Override
-    public Scan scan(Space collection, ByteString start, ByteString end) {
-        return new Scan(collection, start, end);
+    public KeyCursor scan(Space collection, ByteString start, ByteString end) {
+        List<SetId> missing = freshlyMissing(collection);
+        await(missing);
+        PrivateRange range = new PrivateRange(this, snapshot, collection, start, end);
+        missing.forEach(set -> entries(set, range::covers).forEach(range::addLate));
+        return range;
     }
 
-    /** The readable keys of a collection, in the order of their bytes. */
-    final class Scan implements PrivateCursor {
-        private final Comparator<ByteString> order = KeyOrder.BYTES;
-        private final NavigableSet<ByteString> keys = new TreeSet<>(order);
-        private final Space collection;
-        private final ByteString end;
-        /** Where the next pass begins; null if no key is left for another pass. */
-        private @Nullable ByteString rest;
-
-        private ByteString key = ByteString.EMPTY;
-        private StateEntry entry = StateEntry.deletion(Height.ofBlock(0));
-
-        private Scan(Space collection, ByteString start, ByteString end) {
-            this.collection = collection;
-            this.rest = start;
-            this.end = end;
-        }
-
-        @Override
-        public boolean next() {
-            for (ByteString next = nextKey(); next != null; next = nextKey()) {
-                Optional<StateEntry> found = StoredPrivateValues.this.value(collection, next);
-                if (found.isPresent()) {
-                    key = next;
-                    entry = found.get();
-                    return true;
+    /** The write sets of a collection that had just gone missing when the snapshot was taken. */
+    private List<SetId> freshlyMissing(Space collection) {
+        return snapshot.read((open, options) -> {
+            List<SetId> sets = new ArrayList<>();
+            try (RocksIterator notes = open.db().newIterator(open.of(Table.PRIVATE_MISSING), options)) {
+                notes.seekToLast();
+                for (int seen = 0;
+                        seen < MAX_FRESH && notes.isValid() && MissingNote.since(notes.value()) >= freshSince;
+                        seen++) {
+                    SetId set = PrivateRows.set(notes.key());
+                    if (set.collection().equals(collection)) {
+                        sets.add(set);
+                    }
+                    notes.prev();
                 }
+                notes.status();
             }
-            return false;
-        }
-
-        private @Nullable ByteString nextKey() {
-            ByteString start = rest;
-            if (keys.isEmpty() && start != null) {
-                rest = null;
-                tables.chain.run(open -> {
-                    TableRows.each(
-                            open,
-                            Table.PRIVATE_KEYS,
-                            StateKeys.entry(collection, ByteString.EMPTY),
-                            (row, value) -> gather(value, start));
-                });
-            }
-            return keys.pollFirst();
-        }
-
-        private void gather(byte[] row, ByteString start) {
-            // The shorter rows are mentions.
-            ByteString plain = row.length < Integer.BYTES ? null : PrivateRows.keyOf(row);
-            if (plain != null && order.compare(plain, start) >= 0 && (end.isEmpty() || order.compare(plain, end) < 0)) {
-                keys.add(plain);
-                ByteString surplus = keys.size() > KEYS_A_PASS ? keys.pollLast() : null;
-                if (surplus != null && (rest == null || order.compare(surplus, rest) < 0)) {
-                    rest = surplus;
-                }
-            }
-        }
-
-        @Override
-        public ByteString key() {
-            return key;
-        }
-
-        @Override
-        public ByteString value() {
-            return entry.value();
-        }
-
-        StateEntry entry() {
-            return entry;
-        }
-
-        @Override
-        public void close() {
-            keys.clear();
-        }
-    }
-
-    /** Consecutive readable keys, as {@link ChannelState#range} gives public ones. */
-    List<ChannelState.KeyedEntry> range(Space collection, ByteString start, ByteString end, int limit, long maxBytes) {
-        List<ChannelState.KeyedEntry> found = new ArrayList<>();
-        long bytes = 0;
-        try (Scan keys = scan(collection, start, end)) {
-            while (found.size() < limit && bytes < maxBytes && keys.next()) {
-                found.add(new ChannelState.KeyedEntry(keys.key(), keys.entry()));
-                bytes += keys.key().size() + keys.value().size();
-            }
-        }
-        return found;
+            return sets;
+        });
     }
 }

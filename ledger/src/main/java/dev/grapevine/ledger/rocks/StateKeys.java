@@ -84,12 +84,6 @@ public final class StateKeys {
                 version(value));
     }
 
-    /** The value in the row of a private key, which begins with the plain key. */
-    public static ByteString privateValue(byte[] row) {
-        int start = Integer.BYTES + ByteBuffer.wrap(row).getInt();
-        return ByteString.copyFrom(row, start, row.length - start);
-    }
-
     /** The block it is due with, the block that wrote it, and the key of the entry. */
     public static byte[] expiry(Expiry expiry) {
         byte[] entry = entry(expiry.space(), expiry.key());

@@ -19,13 +19,19 @@ public final class TableRows {
     }
 
     public static void each(RocksTables open, Table table, byte[] start, Visitor visitor) throws RocksDBException {
-        walk(open, table, start, rows -> visitor.visit(rows.key(), rows.value()));
+        walk(open, null, table, start, rows -> visitor.visit(rows.key(), rows.value()));
+    }
+
+    /** The same in the snapshot that the options name. */
+    public static void each(RocksTables open, ReadOptions options, Table table, byte[] start, Visitor visitor)
+            throws RocksDBException {
+        walk(open, options, table, start, rows -> visitor.visit(rows.key(), rows.value()));
     }
 
     /** The keys alone, of rows whose values may be large. */
     public static List<byte[]> keys(RocksTables open, Table table, byte[] start) throws RocksDBException {
         List<byte[]> keys = new ArrayList<>();
-        walk(open, table, start, rows -> keys.add(rows.key()));
+        walk(open, null, table, start, rows -> keys.add(rows.key()));
         return keys;
     }
 
@@ -34,12 +40,13 @@ public final class TableRows {
     }
 
     /** Without an upper bound RocksDB would step over every tombstone up to the next live row, and the transient store is full of them. */
-    private static void walk(RocksTables open, Table table, byte[] start, Step step) throws RocksDBException {
+    private static void walk(RocksTables open, @Nullable ReadOptions given, Table table, byte[] start, Step step)
+            throws RocksDBException {
         byte[] end = successor(start);
         try (Slice bound = new Slice(end);
-                ReadOptions options =
-                        end.length == 0 ? new ReadOptions() : new ReadOptions().setIterateUpperBound(bound);
-                RocksIterator rows = open.db().newIterator(open.of(table), options)) {
+                ReadOptions options = given == null ? new ReadOptions() : new ReadOptions(given);
+                RocksIterator rows = open.db()
+                        .newIterator(open.of(table), end.length == 0 ? options : options.setIterateUpperBound(bound))) {
             for (rows.seek(start); rows.isValid(); rows.next()) {
                 step.at(rows);
             }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A peer does not do what a transaction asks for. The message is Fabric's: it reaches the chaincode or the client, and some of them look for
  * words in it.
  */
-public final class EndorsementException extends RuntimeException {
+public class EndorsementException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     /** Without a stack trace, since a chaincode may cause as many as it likes. */

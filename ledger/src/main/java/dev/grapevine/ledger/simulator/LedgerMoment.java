@@ -1,8 +1,11 @@
 package dev.grapevine.ledger.simulator;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
@@ -25,15 +28,23 @@ public interface LedgerMoment extends WorldState, AutoCloseable {
         return StateDatabase.LEVELDB;
     }
 
-    /** The value of a private key; null if this peer has none. It may be older than the hash in the state. */
+    /**
+     * The entry of a private key with its plain value; null if this peer has none. It may be older than the hash in the state.
+     *
+     * @throws RetryLaterException if the value is being pulled
+     */
     @Nullable
-    PrivateValue privateValue(Space collection, ByteString key);
+    StateEntry privateValue(Space collection, ByteString key);
 
-    /** The private keys from {@code start} on that this peer has, up to and without {@code end}, which may be empty for the last. Close it. */
-    PrivateCursor scanPrivate(Space collection, ByteString start, ByteString end);
+    /**
+     * The private keys from {@code start} on that this peer has, up to and without {@code end}, which may be empty for the last. Close it.
+     *
+     * @throws RetryLaterException if values of the collection are being pulled
+     */
+    KeyCursor scanPrivate(Space collection, ByteString start, ByteString end);
 
     /** The changes to a public key, the newest first. */
-    Iterator<PastWrite> history(ByteString chaincode, ByteString key);
+    Iterator<KeyModification> history(ByteString chaincode, ByteString key);
 
     @Override
     void close();

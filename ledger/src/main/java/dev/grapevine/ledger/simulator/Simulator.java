@@ -1,7 +1,9 @@
 package dev.grapevine.ledger.simulator;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -85,7 +87,7 @@ public final class Simulator implements AutoCloseable {
     public ByteString getPrivate(Space collection, ByteString key) {
         requireStorable(key);
         StateEntry hash = moment.get(collection, Sha256.of(key));
-        PrivateValue value = hash == null ? null : moment.privateValue(collection, key);
+        StateEntry value = hash == null ? null : moment.privateValue(collection, key);
         if (hash != null && (value == null || !value.version().equals(hash.version()))) {
             throw new EndorsementException(notAvailable(hash.version(), value == null ? null : value.version()));
         }
@@ -196,14 +198,14 @@ public final class Simulator implements AutoCloseable {
     }
 
     /** The private keys of a collection that this peer has. Nothing is recorded. Close it. */
-    public PrivateCursor scanPrivate(Space collection, ByteString start, ByteString end) {
+    public KeyCursor scanPrivate(Space collection, ByteString start, ByteString end) {
         requireNoWrites("Queries on pvt data is");
         hasQueriedPrivateKeys = true;
         return moment.scanPrivate(collection, start, end);
     }
 
     /** The changes to a public key, the newest first. Nothing is recorded. */
-    public Iterator<PastWrite> history(ByteString namespace, ByteString key) {
+    public Iterator<KeyModification> history(ByteString namespace, ByteString key) {
         return moment.history(namespace, key);
     }
 

@@ -1,6 +1,8 @@
 package dev.grapevine.ledger.state;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A place between the keys of a range. The cursor begins before the first key. */
 public interface KeyCursor extends AutoCloseable {
@@ -13,6 +15,31 @@ public interface KeyCursor extends AutoCloseable {
 
     /** The whole entry of the key; {@link #version} is cheaper where values are large. */
     StateEntry entry();
+
+    default ByteString value() {
+        return entry().value();
+    }
+
+    /**
+     * Reads the next entries.
+     *
+     * @param maxBytes no entry is added once the keys and values have this size
+     */
+    default List<KeyedEntry> take(int limit, long maxBytes) {
+        List<KeyedEntry> taken = new ArrayList<>();
+        long bytes = 0;
+        while (taken.size() < limit && bytes < maxBytes && next()) {
+            KeyedEntry next = new KeyedEntry(key(), entry());
+            bytes += next.size();
+            taken.add(next);
+        }
+        return taken;
+    }
+
+    /** The memory that the cursor holds between two calls, beyond the next hundred entries. */
+    default long heldBytes() {
+        return 0;
+    }
 
     @Override
     void close();

@@ -2,18 +2,16 @@ package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.simulator.LedgerMoment;
-import dev.grapevine.ledger.simulator.PrivateValues;
-import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.ledger.store.StoreView;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,12 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The world state of a channel, for readers on any thread. Each answer is of one moment; blocks are committed meanwhile. */
 public final class ChannelState {
-    private final BlockStore chain;
     private final RocksStateStore store;
     private final Supplier<@Nullable String> obstacle;
 
-    public ChannelState(BlockStore chain, RocksStateStore store, Supplier<@Nullable String> obstacle) {
-        this.chain = chain;
+    public ChannelState(RocksStateStore store, Supplier<@Nullable String> obstacle) {
         this.store = store;
         this.obstacle = obstacle;
     }
@@ -61,16 +57,6 @@ public final class ChannelState {
         return store.betweenCommits(() -> question.apply(new Definitions(store, config)));
     }
 
-    /** A key and its entry. */
-    public record KeyedEntry(ByteString key, StateEntry entry) {
-
-        /** Without the key, which may be private. */
-        @Override
-        public String toString() {
-            return entry.toString();
-        }
-    }
-
     /**
      * Consecutive public keys of a chaincode, in the order of their bytes.
      *
@@ -80,16 +66,9 @@ public final class ChannelState {
      * @param maxBytes none is added once keys and values have so many bytes
      */
     public List<KeyedEntry> range(ByteString chaincode, ByteString start, ByteString end, int limit, long maxBytes) {
-        List<KeyedEntry> found = new ArrayList<>();
-        long bytes = 0;
-        try (StateCursor cursor = store.scan(chaincode, start, end)) {
-            while (found.size() < limit && bytes < maxBytes && cursor.next()) {
-                KeyedEntry next = new KeyedEntry(cursor.key(), cursor.entry());
-                bytes += next.key().size() + next.entry().value().size();
-                found.add(next);
-            }
+        try (KeyCursor cursor = store.scan(chaincode, start, end)) {
+            return cursor.take(limit, maxBytes);
         }
-        return found;
     }
 
     /**
@@ -99,18 +78,9 @@ public final class ChannelState {
      * @param maxBytes none is added once values have so many bytes
      */
     public List<KeyModification> history(ByteString chaincode, ByteString key, int limit, long maxBytes) {
-        Space space = Space.ofPublic(chaincode);
-        List<KeyModification> changes = new ArrayList<>();
-        long bytes = 0;
-        for (Height place : store.history(space, key, limit)) {
-            if (bytes >= maxBytes) {
-                break;
-            }
-            KeyModification change = chain.modification(space, key, place);
-            bytes += change.value().size();
-            changes.add(change);
+        try (StateSnapshot snapshot = store.snapshot()) {
+            return new KeyHistory(store.chain(), snapshot, Space.ofPublic(chaincode), key).take(limit, maxBytes);
         }
-        return changes;
     }
 
     /**
@@ -118,7 +88,7 @@ public final class ChannelState {
      *
      * @param privateValues what this peer keeps of private data
      */
-    public LedgerMoment moment(PrivateValues privateValues, StateDatabase database) {
+    public LedgerMoment moment(Function<StateSnapshot, PrivateValues> privateValues, StateDatabase database) {
         return store.moment(privateValues, database);
     }
 

@@ -6,12 +6,10 @@ import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.Keys;
-import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.simulator.LedgerMoment;
-import dev.grapevine.ledger.simulator.PrivateValues;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -35,12 +33,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,8 +55,6 @@ public final class RocksStateStore implements StateStore {
 
     /** Enough of a value to hold its version. */
     private static final int VERSION_BYTES = 18;
-    /** Behind every place. */
-    private static final Height LAST = new Height(-1, -1);
 
     private final BlockStore chain;
     /** The folder that goes with it; null if it is the state of a ledger. */
@@ -149,7 +145,7 @@ public final class RocksStateStore implements StateStore {
 
     @Override
     public StateCursor scan(ByteString namespace, ByteString start, ByteString end) {
-        return new StateCursor(chain.hold(), namespace, start, end);
+        return new StateCursor(chain.hold(), new ReadOptions(), namespace, start, end);
     }
 
     @Override
@@ -272,38 +268,26 @@ public final class RocksStateStore implements StateStore {
         savepoint = last;
     }
 
-    /** The newest places where a public key was written, the newest first. */
-    List<Height> history(Space space, ByteString key, int limit) {
-        return chain.use(open -> {
-            try (ReadOptions now = new ReadOptions()) {
-                return places(open, now, space, key, limit);
-            }
-        });
-    }
-
-    /** As {@link #history}, at the moment that the options name. */
-    static List<Height> places(RocksTables open, ReadOptions moment, Space space, ByteString key, int limit)
-            throws RocksDBException {
-        byte[] newest = StateKeys.history(space, key, LAST);
-        List<Height> places = new ArrayList<>();
-        try (RocksIterator rows = open.db().newIterator(open.of(Table.HISTORY), moment)) {
-            rows.seekForPrev(newest);
-            while (rows.isValid() && places.size() < limit && StateKeys.areOfOneKey(rows.key(), newest)) {
-                places.add(StateKeys.place(rows.key()));
-                rows.prev();
-            }
-            rows.status();
-        }
-        return places;
-    }
-
     StateRevision revision() {
         return new StateRevision(build, savepoint.height());
     }
 
+    /** The tables as they are now. Close it. */
+    public StateSnapshot snapshot() {
+        return new StateSnapshot(chain);
+    }
+
     /** The state as it is now, to simulate transactions on. Close it. */
-    public LedgerMoment moment(PrivateValues privateValues, StateDatabase database) {
-        return new RocksMoment(chain, build, snapshotHeights, this::hasMetadata, privateValues, database);
+    public LedgerMoment moment(Function<StateSnapshot, PrivateValues> privateValues, StateDatabase database) {
+        Object current = build;
+        StateSnapshot snapshot = snapshot();
+        try {
+            StateRevision revision = new StateRevision(current, snapshot.height(snapshotHeights));
+            return new RocksMoment(this, snapshot, revision, privateValues.apply(snapshot), database);
+        } catch (RuntimeException e) {
+            snapshot.close();
+            throw e;
+        }
     }
 
     /**

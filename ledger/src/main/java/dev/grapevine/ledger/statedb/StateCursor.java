@@ -19,17 +19,19 @@ final class StateCursor implements KeyCursor {
     private final RocksIterator entries;
     private boolean started;
 
-    StateCursor(ChannelDatabase.Hold hold, ByteString namespace, ByteString start, ByteString end) {
+    /** @param options are closed with the cursor, as the hold is */
+    StateCursor(
+            ChannelDatabase.Hold hold, ReadOptions options, ByteString namespace, ByteString start, ByteString end) {
         this.hold = hold;
         this.end = new Slice(end.isEmpty() ? StateKeys.end(namespace) : StateKeys.entry(namespace, end));
-        this.options = new ReadOptions().setIterateUpperBound(this.end);
+        this.options = options.setIterateUpperBound(this.end);
         this.entries = hold.tables().db().newIterator(hold.tables().of(Table.STATE), options);
         entries.seek(StateKeys.entry(namespace, start));
     }
 
     @Override
     public boolean next() {
-        if (started) {
+        if (started && entries.isValid()) {
             entries.next();
         }
         started = true;

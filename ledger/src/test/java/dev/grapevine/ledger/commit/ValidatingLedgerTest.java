@@ -12,6 +12,7 @@ import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.ChannelState;
@@ -213,7 +214,7 @@ class ValidatingLedgerTest {
         assertThat(history).extracting(next -> next.value().toStringUtf8()).containsExactly("new", "d");
         assertThat(state.history(CHAINCODE, key, 10, 1)).isEqualTo(history.subList(0, 1));
         assertThat(state.range(CHAINCODE, key, ByteString.EMPTY, 10, 1))
-                .containsExactly(new ChannelState.KeyedEntry(
+                .containsExactly(new KeyedEntry(
                         key, state.get(Space.ofPublic(CHAINCODE), key).orElseThrow()));
     }
 

@@ -5,7 +5,6 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.SECRET;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.basic;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.purging;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.set;
-import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -15,16 +14,12 @@ import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
-import dev.grapevine.ledger.simulator.LedgerMoment;
-import dev.grapevine.ledger.simulator.PrivateValue;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWrite;
@@ -78,34 +73,6 @@ class MissingSetsTest {
         assertThat(channel.missing()).isEmpty();
         assertThat(heard).containsExactly(2, "k1");
         assertThat(channel.meters.value("privdata_late")).isEqualTo(1);
-    }
-
-    @Test
-    void aSimulationWaitsForAValueThatIsBeingFetched() {
-        Height place = channel.writeWithout("ours", SECRET);
-        CompletableFuture<PrivateValue> read = new CompletableFuture<>();
-        Thread simulation =
-                new Thread(() -> read.complete(channel.data.values.get(space("ours"), ByteString.copyFromUtf8("k1"))));
-        simulation.start();
-        while (simulation.getState() != Thread.State.WAITING && !read.isDone()) {
-            Thread.onSpinWait();
-        }
-
-        channel.offer("ours", place, SECRET);
-
-        assertThat(read.join().value().toStringUtf8()).isEqualTo("secret");
-    }
-
-    @Test
-    void aSimulationReadsTheValueOfItsMomentThoughTheKeyIsRewritten() {
-        Height place = channel.write("ours", SECRET);
-
-        try (LedgerMoment moment = channel.store.moment(channel.data.values, StateDatabase.LEVELDB)) {
-            channel.write("ours", set("k1", "newer"));
-
-            assertThat(moment.privateValue(space("ours"), ByteString.copyFromUtf8("k1")))
-                    .isEqualTo(new PrivateValue(ByteString.copyFromUtf8("secret"), place));
-        }
     }
 
     @Test

@@ -5,11 +5,12 @@ import static dev.grapevine.services.endorser.SystemChaincode.success;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Timestamp;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.form.ClaimedTime;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.ChannelState;
@@ -22,7 +23,6 @@ import dev.grapevine.proto.state.KeyStates;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -133,20 +133,20 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
             ServedChannel channel,
             Space collection,
             ByteString key,
-            Function<Optional<ChannelState.KeyedEntry>, ByteString> payload) {
+            Function<Optional<KeyedEntry>, ByteString> payload) {
         return channel.readable()
                 .getPrivate(
                         collection.namespace().toStringUtf8(),
                         collection.collection().toStringUtf8(),
                         key.toStringUtf8())
-                .thenApply(value -> success(payload.apply(value.map(found -> new ChannelState.KeyedEntry(
-                        key, new StateEntry(found.value(), ByteString.EMPTY, found.version()))))))
+                .thenApply(value -> success(payload.apply(value.map(found ->
+                        new KeyedEntry(key, new StateEntry(found.value(), ByteString.EMPTY, found.version()))))))
                 .exceptionallyCompose(failure -> failure.getCause() instanceof IllegalStateException lacking
                         ? completedFuture(error(String.valueOf(lacking.getMessage())))
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private static KeyStates keys(List<ChannelState.KeyedEntry> entries) {
+    private static KeyStates keys(List<KeyedEntry> entries) {
         KeyStates.Builder found = KeyStates.newBuilder();
         entries.forEach(next -> found.addKeys(KeyState.newBuilder()
                 .setKeyBytes(next.key())
@@ -163,13 +163,11 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     }
 
     private static KeyChange change(KeyModification change) {
-        Instant time = change.timestamp();
         return KeyChange.newBuilder()
                 .setBlock(change.version().block())
                 .setTransaction(change.version().transaction())
                 .setTransactionId(change.transactionId())
-                .setTimestamp(
-                        Timestamp.newBuilder().setSeconds(time.getEpochSecond()).setNanos(time.getNano()))
+                .setTimestamp(ClaimedTime.toMessage(change.timestamp()))
                 .setValue(change.value())
                 .setDeleted(change.isDeletion())
                 .build();

@@ -1,0 +1,163 @@
+package dev.grapevine.ledger.pvtstore;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.SECRET;
+import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.set;
+import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.simulator.RetryLaterException;
+import dev.grapevine.ledger.simulator.Simulator;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A simulation reads the private values of the block at which it began, whatever is committed or arrives meanwhile. */
+class PrivateSimulationTest {
+    private static final Space OURS = space("ours");
+
+    private PrivateDataChannel channel;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        channel = new PrivateDataChannel(folder, 1000);
+    }
+
+    @AfterEach
+    void close() {
+        channel.close();
+    }
+
+    private Simulator simulation() {
+        return new Simulator(channel.store.moment(channel.data::values, StateDatabase.LEVELDB), "id");
+    }
+
+    private static String get(Simulator simulation, String key) {
+        return simulation.getPrivate(OURS, copyFromUtf8(key)).toStringUtf8();
+    }
+
+    private static List<String> range(Simulator simulation) {
+        List<String> found = new ArrayList<>();
+        try (KeyCursor keys = simulation.scanPrivate(OURS, ByteString.EMPTY, ByteString.EMPTY)) {
+            while (keys.next()) {
+                found.add(keys.key().toStringUtf8() + "=" + keys.value().toStringUtf8());
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void seesNoLaterWriteDeletionOrInsertion() {
+        channel.write("ours", set("a", "1", "b", "1", "c", "1"));
+
+        try (Simulator simulation = simulation()) {
+            channel.write("ours", set("a", "2", "b", "", "d", "1"));
+
+            assertThat(range(simulation)).containsExactly("a=1", "b=1", "c=1");
+            assertThat(get(simulation, "a")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void readsARangeOfManyKeysInPassesAndSaysHowMuchItHolds() {
+        int keySize = 1 << 20;
+        List<String> keys = IntStream.range(10, 22)
+                .mapToObj(number -> number + "k".repeat(keySize))
+                .toList();
+        channel.write(
+                "ours", set(keys.stream().flatMap(key -> Stream.of(key, "1")).toArray(String[]::new)));
+
+        try (Simulator simulation = simulation();
+                KeyCursor range = simulation.scanPrivate(OURS, copyFromUtf8("11"), copyFromUtf8("21"))) {
+            assertThat(range.next()).isTrue();
+            assertThat(range.heldBytes()).isBetween(6L * keySize, 8L * keySize);
+            assertThat(range.take(100, Long.MAX_VALUE))
+                    .map(next -> next.key().substring(0, 2).toStringUtf8())
+                    .containsExactly("12", "13", "14", "15", "16", "17", "18", "19", "20");
+            assertThat(range.heldBytes()).isZero();
+        }
+    }
+
+    @Test
+    void isToldToRetryAValueThatIsBeingPulled() {
+        Height place = channel.writeWithout("ours", SECRET);
+
+        try (Simulator simulation = simulation()) {
+            RetryLaterException retry = assertThrows(RetryLaterException.class, () -> get(simulation, "k1"));
+            channel.offer("ours", place, SECRET);
+
+            assertThat(retry.ready()).isDone();
+            assertThat(get(simulation, "k1")).isEqualTo("secret");
+        }
+    }
+
+    @Test
+    void getsTheLateValuesOfItsBlockThoughTheyAreOverwrittenByThen() {
+        channel.write("ours", set("a", "2", "c", "1"));
+        KVRWSet transfer = set("a", "1", "b", "1");
+        Height place = channel.writeWithout("ours", transfer);
+
+        try (Simulator simulation = simulation()) {
+            RetryLaterException retry = assertThrows(RetryLaterException.class, () -> range(simulation));
+            channel.write("ours", set("a", "0", "b", "2"));
+            channel.offer("ours", place, transfer);
+
+            assertThat(retry.ready()).isDone();
+            assertThat(range(simulation)).containsExactly("a=1", "b=1", "c=1");
+            assertThat(get(simulation, "b")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void waitsOnlyOnceAndOnlyForWhatHasJustGoneMissing() {
+        channel.writeWithout("ours", SECRET);
+        try (Simulator simulation = simulation()) {
+            assertThrows(RetryLaterException.class, () -> get(simulation, "k1"));
+            assertLacksTheValue(simulation);
+        }
+
+        channel.pass(Duration.ofSeconds(11));
+        try (Simulator simulation = simulation()) {
+            assertLacksTheValue(simulation);
+        }
+    }
+
+    private static void assertLacksTheValue(Simulator simulation) {
+        assertThatThrownBy(() -> get(simulation, "k1"))
+                .isExactlyInstanceOf(EndorsementException.class)
+                .hasMessageStartingWith(Simulator.NOT_AVAILABLE);
+        assertThat(range(simulation)).isEmpty();
+    }
+
+    @Test
+    void seesNothingOfAKeyThatWasPurgedBeforeItBeganOrBeforeTheValueArrived() {
+        channel.write("ours", set("early", "1"));
+        channel.purge("ours", "early");
+        KVRWSet late = set("kept", "2", "late", "3");
+        Height place = channel.writeWithout("ours", late);
+
+        try (Simulator simulation = simulation()) {
+            channel.purge("ours", "late");
+            channel.offer("ours", place, late);
+
+            assertThat(range(simulation)).containsExactly("kept=2");
+            assertThatThrownBy(() -> get(simulation, "late")).hasMessageStartingWith(Simulator.NOT_AVAILABLE);
+        }
+    }
+}
