@@ -2,6 +2,7 @@ package dev.grapevine.node;
 
 import dev.grapevine.node.health.BrokenInvariants;
 import dev.grapevine.node.health.NodeWatch;
+import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.node.operations.FailedCheck;
 import java.time.Duration;
 import java.util.List;
@@ -12,8 +13,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The health checks of a running node. Safe from any thread; no answer takes longer than some seconds. */
-record NodeChecks(NodeWatch watch, LoopCalls loop, ServerProbe server) {
+record NodeChecks(NodeWatch watch, PoolWatch pools, LoopCalls loop, ServerProbe server) {
     private static final Duration STUCK = Duration.ofSeconds(15);
+
+    /** Clients should go elsewhere soon, whereas a restart is too much for a disk that pauses. */
+    private static final Duration POOL_UNHEALTHY = Duration.ofSeconds(10);
+
+    private static final Duration POOL_DEAD = Duration.ofMinutes(1);
     private static final long PATIENCE_SECONDS = 2;
 
     /**
@@ -23,7 +29,8 @@ record NodeChecks(NodeWatch watch, LoopCalls loop, ServerProbe server) {
      */
     CompletableFuture<List<FailedCheck>> health(
             Optional<BrokenInvariants.Broken> broken, Supplier<List<FailedCheck>> more) {
-        return loop.call(() -> Stream.concat(watch.failures(broken).stream(), more.get().stream())
+        return loop.call(() -> Stream.of(watch.failures(broken), pools.stalledFor(POOL_UNHEALTHY), more.get())
+                        .flatMap(List::stream)
                         .toList())
                 .completeOnTimeout(
                         silent("does not answer within " + PATIENCE_SECONDS + " s"), PATIENCE_SECONDS, TimeUnit.SECONDS)
@@ -36,7 +43,9 @@ record NodeChecks(NodeWatch watch, LoopCalls loop, ServerProbe server) {
     }
 
     CompletableFuture<List<FailedCheck>> liveness() {
-        List<FailedCheck> stuck = loop(watch.sinceLastLook());
+        List<FailedCheck> stuck = Stream.concat(
+                        loop(watch.sinceLastLook()).stream(), pools.stalledFor(POOL_DEAD).stream())
+                .toList();
         return stuck.isEmpty()
                 ? server.answers().thenApply(NodeChecks::server)
                 : CompletableFuture.completedFuture(stuck);

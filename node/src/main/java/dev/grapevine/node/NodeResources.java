@@ -3,8 +3,10 @@ package dev.grapevine.node;
 import dev.grapevine.comm.grpc.CallThreads;
 import dev.grapevine.comm.grpc.Libraries;
 import dev.grapevine.comm.grpc.NettyThreads;
+import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.proto.time.WorkerQueue;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -112,6 +114,16 @@ public final class NodeResources implements AutoCloseable {
      */
     public Executor control() {
         return control;
+    }
+
+    /** How far the bounded pools have come. */
+    List<PoolWatch.Load> loads() {
+        return List.of(
+                services.load(),
+                new PoolWatch.Load(
+                        "worker",
+                        workers.getCompletedTaskCount(),
+                        !workers.getQueue().isEmpty()));
     }
 
     /** Where a server's calls are served. */

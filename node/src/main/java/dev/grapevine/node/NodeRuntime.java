@@ -8,6 +8,7 @@ import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.node.health.BrokenInvariants;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.OwnCertificate;
+import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.server.GossipServer;
 import dev.grapevine.node.storage.FileDataStorage;
@@ -143,12 +144,14 @@ public final class NodeRuntime<P extends NodeParts> {
             watch.start();
         });
         life.atEnd(watch::stop);
+        PoolWatch pools = new PoolWatch(loop, resources::loads);
+        life.atEnd(loop.every(PoolWatch.INTERVAL, pools::sample)::cancel);
         ServerProbe probe = new ServerProbe(
                 server.address(), resources.network(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
         life.atEnd(() -> calls.await(member::stop));
         life.atEnd(() -> running = null);
         calls.await(() -> {
-            running = new Running<>(parts, server, new NodeChecks(watch, calls, probe));
+            running = new Running<>(parts, server, new NodeChecks(watch, pools, calls, probe));
             attached.forEach(each -> each.accept(parts));
             member.start();
         });

@@ -1,5 +1,6 @@
 package dev.grapevine.node;
 
+import dev.grapevine.node.health.PoolWatch;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -60,6 +61,7 @@ final class ServiceThreads extends AbstractExecutorService {
 
     private final AtomicBoolean lacksThreads = new AtomicBoolean();
     private int running;
+    private long finished;
     private boolean isWatched;
     private boolean isShutdown;
 
@@ -80,6 +82,10 @@ final class ServiceThreads extends AbstractExecutorService {
     /** Whether a task would find a thread, at once or within moments. */
     synchronized boolean hasRoom() {
         return running + waiting.size() < limits.all();
+    }
+
+    synchronized PoolWatch.Load load() {
+        return new PoolWatch.Load("service", finished, !waiting.isEmpty() || !hasRoom());
     }
 
     private synchronized @Nullable Turn admit(Runnable task) {
@@ -151,6 +157,7 @@ final class ServiceThreads extends AbstractExecutorService {
     /** The turn that follows on the same thread; null if the thread is not needed. */
     private synchronized @Nullable Turn after(Turn ended) {
         end(ended);
+        finished++;
         return next();
     }
 
