@@ -15,6 +15,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
 
@@ -140,13 +141,18 @@ public final class NetworkTrust implements MessageCrypto {
      * @return who has signed
      */
     public Verdict<Identity> evaluate(ChannelId channel, String policy, SignedData signed) {
+        return evaluate(channel, config -> policy, signed);
+    }
+
+    /** The same for a policy that the configuration names itself: name and policy are taken from one version of it. */
+    public Verdict<Identity> evaluate(ChannelId channel, Function<ChannelConfig, String> policy, SignedData signed) {
         Optional<ChannelConfig> config = config(channel);
         if (config.isEmpty()) {
             return Verdict.rejected(unknown(channel));
         }
         Verdict<Identity> client = config.get().msps().deserialize(signed.identity());
         return SignatureSet.ofClient(client, signed)
-                .evaluate(config.get().policy(policy))
+                .evaluate(config.get().policy(policy.apply(config.get())))
                 .<Verdict<Identity>>map(Verdict::rejected)
                 .orElse(client);
     }

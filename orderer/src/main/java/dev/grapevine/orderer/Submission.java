@@ -57,10 +57,11 @@ record Submission(Envelope envelope, ByteString entry, String channel, int type,
         if (malformed.isPresent()) {
             return malformed.map(why -> Responses.of(Status.BAD_REQUEST, why));
         }
-        boolean expired = rules.expiry(signed).filter(now::isAfter).isPresent();
-        Optional<Rejection> unauthorised = expired
-                ? Optional.of(new Rejection("expired-identity", "the sender's certificate has expired"))
-                : rules.mayWrite(signed);
+        Optional<Rejection> unauthorised = rules.mayWrite(signed);
+        if (unauthorised.isEmpty() && now.isAfter(rules.expiry(signed).orElse(Instant.MIN))) {
+            unauthorised = Optional.of(
+                    new Rejection("expired-identity", "the sender's certificate has expired or cannot be read"));
+        }
         return unauthorised.map(why -> Responses.of(Status.FORBIDDEN, why));
     }
 

@@ -68,7 +68,7 @@ record ModelledRules(ChannelId channel, long sequence, BatchLimits batch) implem
 
     @Override
     public Optional<Instant> expiry(SignedData request) {
-        return Optional.empty();
+        return Optional.of(Instant.MAX);
     }
 
     @Override

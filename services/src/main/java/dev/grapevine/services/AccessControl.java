@@ -3,6 +3,7 @@ package dev.grapevine.services;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Whether a caller may do something, by Fabric's default access control or the channel's own. */
@@ -22,4 +23,7 @@ public interface AccessControl {
      * @param resource Fabric's resource name, such as {@code qscc/GetChainInfo}
      */
     Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller);
+
+    /** When the certificate of a caller expires, as the channel's MSPs read it; empty if they cannot read it. */
+    Optional<Instant> expiry(ChannelId channel, SignedData caller);
 }

@@ -12,6 +12,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl.LocalRole;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,6 +23,12 @@ import java.util.Optional;
 public final class ChannelAccess implements AccessControl, Access {
     private static final String APPLICATION = "/Channel/Application/";
     private static final String WRITERS = APPLICATION + "Writers";
+
+    /**
+     * The resources that a Go peer does not have. A channel's ACLs were written without them in mind, so they default to the policy for block
+     * events, which disclose the same data.
+     */
+    private static final String OWN_RESOURCES = "grapevine/";
 
     /** The resources whose default policy is not the channel's readers. */
     private static final Map<String, String> DEFAULTS = Map.of(
@@ -97,16 +104,24 @@ public final class ChannelAccess implements AccessControl, Access {
 
     @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
-        String policy =
-                trust.config(channel).map(config -> policy(config, resource)).orElse(ChannelConfig.READERS);
-        return refusal(trust.evaluate(channel, policy, caller));
+        return refusal(trust.evaluate(channel, config -> policy(config, resource), caller));
+    }
+
+    @Override
+    public Optional<Instant> expiry(ChannelId channel, SignedData caller) {
+        return trust.config(channel)
+                .flatMap(config -> config.msps().deserialize(caller.identity()).accepted())
+                .map(Identity::notAfter);
     }
 
     private static String policy(ChannelConfig config, String resource) {
-        String reference = config.application()
-                .acls()
-                .getOrDefault(resource, DEFAULTS.getOrDefault(resource, ChannelConfig.READERS));
-        return reference.startsWith("/") ? reference : APPLICATION + reference;
+        String named = config.application().acls().get(resource);
+        if (named != null) {
+            return named.startsWith("/") ? named : APPLICATION + named;
+        }
+        return resource.startsWith(OWN_RESOURCES)
+                ? policy(config, ServedChannel.BLOCK_EVENTS)
+                : DEFAULTS.getOrDefault(resource, ChannelConfig.READERS);
     }
 
     private Optional<Rejection> refusal(Verdict<Identity> verdict) {

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.crypto.NetworkTrust;
-import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
@@ -170,7 +169,7 @@ public final class ServedChannel implements EndorsingChannel {
 
             @Override
             public Optional<Instant> expiry(SignedData request) {
-                return trust.validate(request.identity()).accepted().map(ValidIdentity::notAfter);
+                return access.expiry(id(), request);
             }
         };
     }

@@ -1,26 +1,47 @@
 package dev.grapevine.services;
 
+import static dev.grapevine.ledger.RecordedChain.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.TestOrganisation;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.AccessControl.LocalRole;
+import dev.grapevine.services.deliver.AuthorisedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.hyperledger.fabric.protos.common.Config;
+import org.hyperledger.fabric.protos.common.ConfigGroup;
+import org.hyperledger.fabric.protos.common.ConfigValue;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Payload;
+import org.hyperledger.fabric.protos.common.SignatureHeader;
+import org.hyperledger.fabric.protos.msp.SerializedIdentity;
+import org.hyperledger.fabric.protos.peer.ACLs;
+import org.hyperledger.fabric.protos.peer.APIResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChannelAccessTest {
     private static final ByteString REQUEST = ByteString.copyFromUtf8("a request");
+    private static final Clock EARLY = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
 
     @TempDir
     Path folder;
@@ -37,6 +58,92 @@ class ChannelAccessTest {
         assertThat(checkedAt(end.plusSeconds(1), trust, admin))
                 .map(Rejection::reason)
                 .hasValue("expired-certificate");
+    }
+
+    @Test
+    void theGrapevineChaincodeFollowsTheAclOfBlockEventsUnlessItHasItsOwn() throws IOException {
+        SignedData client = recordedClient("");
+        String closed = "/Channel/Orderer/Admins";
+        ChannelAccess usual = new ChannelAccess(trustWith(Map.of()), EARLY);
+        ChannelAccess restricted =
+                new ChannelAccess(trustWith(Map.of("event/Block", closed, "grapevine/GetState", "Readers")), EARLY);
+
+        for (String resource :
+                List.of("grapevine/GetStateByRange", "grapevine/GetHistoryForKey", "grapevine/GetPrivateData")) {
+            assertThat(usual.checkChannel(CHANNEL, resource, client))
+                    .as(resource)
+                    .isEmpty();
+            assertThat(restricted.checkChannel(CHANNEL, resource, client))
+                    .as(resource)
+                    .isPresent();
+        }
+        assertThat(restricted.checkChannel(CHANNEL, "grapevine/GetState", client))
+                .isEmpty();
+        assertThat(restricted.checkChannel(CHANNEL, "qscc/GetChainInfo", client))
+                .isEmpty();
+    }
+
+    /** The channel's MSP ignores what follows a certificate, whereas gossip refuses such an identity. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n"})
+    void aStreamEndsWithTheCertificateOfItsClient(String afterThePem) throws IOException {
+        SignedData client = recordedClient(afterThePem);
+        Instant end = RecordedLedger.CONFIG
+                .msps()
+                .deserialize(client.identity())
+                .value()
+                .notAfter();
+        AtomicReference<Instant> now = new AtomicReference<>(end);
+        Clock clock = ((InstantSource) now::get).withZone(ZoneOffset.UTC);
+        NetworkTrust trust = trustWith(Map.of());
+        try (RecordedLedger ledger = new RecordedLedger(folder)) {
+            ServedChannel channel = new ServedChannel(
+                    ledger.channels.find(CHANNEL).orElseThrow().ledger(),
+                    Runnable::run,
+                    trust,
+                    new ChannelAccess(trust, clock));
+            AuthorisedReader reader = new AuthorisedReader(channel.forReadersOf("event/Block"), client, clock);
+
+            assertThat(reader.mayStay()).isTrue();
+            now.set(end.plusSeconds(1));
+            assertThat(reader.mayStay()).isFalse();
+        }
+    }
+
+    /** A request that a client of the recorded channel has signed. */
+    private static SignedData recordedClient(String afterThePem) throws IOException {
+        Envelope envelope =
+                Envelope.parseFrom(RecordedLedger.BLOCKS.get(11).getData().getData(0));
+        SerializedIdentity creator = SerializedIdentity.parseFrom(SignatureHeader.parseFrom(
+                        Payload.parseFrom(envelope.getPayload()).getHeader().getSignatureHeader())
+                .getCreator());
+        ByteString identity = creator.toBuilder()
+                .setIdBytes(creator.getIdBytes().concat(ByteString.copyFromUtf8(afterThePem)))
+                .build()
+                .toByteString();
+        return new SignedData(identity, envelope.getPayload(), envelope.getSignature());
+    }
+
+    /** Trusts the recorded channel, with these ACLs in place of its own. */
+    private static NetworkTrust trustWith(Map<String, String> policies) {
+        ACLs.Builder acls = ACLs.newBuilder();
+        policies.forEach((resource, policy) -> acls.putAcls(
+                resource, APIResource.newBuilder().setPolicyRef(policy).build()));
+        Config.Builder message = RecordedLedger.CONFIG.message().toBuilder();
+        ConfigGroup application = message.getChannelGroup().getGroupsOrThrow("Application").toBuilder()
+                .putValues(
+                        "ACLs",
+                        ConfigValue.newBuilder()
+                                .setValue(acls.build().toByteString())
+                                .build())
+                .build();
+        message.getChannelGroupBuilder().putGroups("Application", application);
+        ChannelConfig config = ChannelConfig.of(CHANNEL, message.build(), SignatureProvider.fastest())
+                .value();
+        NetworkTrust trust =
+                new NetworkTrust(config.msps().msp(new MspId("Org1MSP")).orElseThrow());
+        trust.apply(CHANNEL, config, 0);
+        return trust;
     }
 
     private static Optional<Rejection> checkedAt(Instant time, NetworkTrust trust, SigningIdentity caller) {

@@ -24,7 +24,7 @@ public class MemoryChain implements DeliverChain {
     public volatile long first;
 
     public volatile Optional<Rejection> refusal = Optional.empty();
-    public volatile Optional<Instant> expiry = Optional.empty();
+    public volatile Optional<Instant> expiry = Optional.of(Instant.MAX);
 
     private final List<Block> blocks = new CopyOnWriteArrayList<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();

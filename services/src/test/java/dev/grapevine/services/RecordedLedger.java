@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordedLedger implements AutoCloseable {
     public static final String NAME = RecordedChain.CHANNEL.name();
     public static final List<Block> BLOCKS = RecordedChain.blocks();
-    private static final ChannelConfig CONFIG =
+    static final ChannelConfig CONFIG =
             ChannelConfig.ofBlock(BLOCKS.get(0), SignatureProvider.fastest()).value();
     private static final ValidationSettings VALIDATION =
             new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());

@@ -19,6 +19,7 @@ import dev.grapevine.services.endorser.ApplicationChaincodes;
 import dev.grapevine.services.endorser.EndorserSettings;
 import dev.grapevine.state.CatchUpProgress;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -148,5 +149,10 @@ public final class ScriptedPeer implements ChannelAdministration, AccessControl,
         return caller.identity().toStringUtf8().equals(stranger)
                 ? Optional.of(new Rejection("not-a-reader", stranger + " is no reader"))
                 : Optional.empty();
+    }
+
+    @Override
+    public Optional<Instant> expiry(ChannelId channel, SignedData caller) {
+        return Optional.of(Instant.MAX);
     }
 }

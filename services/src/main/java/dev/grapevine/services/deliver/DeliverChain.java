@@ -44,7 +44,7 @@ public interface DeliverChain {
     /** Why this client may not read; empty if the client may. */
     Optional<Rejection> authorise(SignedData seek);
 
-    /** When the client's certificate expires; empty if that cannot be told. */
+    /** When the client's certificate expires; empty if that cannot be told, and then the client is refused. */
     Optional<Instant> expiry(SignedData seek);
 
     /** The private data of the chain; empty if none is kept. */

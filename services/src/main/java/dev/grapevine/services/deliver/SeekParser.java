@@ -89,16 +89,12 @@ record SeekParser(
     }
 
     private void authorise(DeliverChain chain, SignedData signed) throws RefusedSeek {
-        if (hasExpired(chain, signed, limits.clock().instant())) {
-            throw new RefusedSeek(Status.FORBIDDEN, "the client's certificate has expired");
-        }
         Optional<Rejection> refusal = chain.authorise(signed);
         if (refusal.isPresent()) {
             throw new RefusedSeek(Status.FORBIDDEN, refusal.get().toString());
         }
-    }
-
-    static boolean hasExpired(DeliverChain chain, SignedData signed, Instant now) {
-        return chain.expiry(signed).filter(now::isAfter).isPresent();
+        if (limits.clock().instant().isAfter(chain.expiry(signed).orElse(Instant.MIN))) {
+            throw new RefusedSeek(Status.FORBIDDEN, "the client's certificate has expired or cannot be read");
+        }
     }
 }

@@ -217,6 +217,14 @@ class BlockEventServiceTest {
     }
 
     @Test
+    void aClientWhoseExpiryIsUnknownIsForbidden() {
+        chain.expiry = Optional.empty();
+        requests.onNext(seek(number(0), FOREVER));
+
+        assertRefused(Status.FORBIDDEN);
+    }
+
+    @Test
     void whoMayNoLongerReadUnderANewConfigurationIsCutOff() {
         requests.onNext(seek(number(2), FOREVER));
         assertBlock(2);

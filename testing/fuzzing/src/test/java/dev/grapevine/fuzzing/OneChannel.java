@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.Block;
@@ -78,5 +79,10 @@ final class OneChannel implements ChannelAdministration, AccessControl {
     @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
         return Optional.empty();
+    }
+
+    @Override
+    public Optional<Instant> expiry(ChannelId channel, SignedData caller) {
+        return Optional.of(Instant.MAX);
     }
 }

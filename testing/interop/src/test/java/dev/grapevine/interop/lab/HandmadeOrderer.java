@@ -137,7 +137,7 @@ public final class HandmadeOrderer implements DeliverChain, AutoCloseable {
 
     @Override
     public Optional<Instant> expiry(SignedData seek) {
-        return Optional.empty();
+        return Optional.of(Instant.MAX);
     }
 
     @Override
