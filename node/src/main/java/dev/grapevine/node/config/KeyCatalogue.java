@@ -25,9 +25,11 @@ public record KeyCatalogue(List<Key> entries) {
     /** What becomes of a key. */
     public enum Treatment {
         /** The key has the effect that it has in Fabric. */
-        HONOURED,
+        SAME,
         /** It does something else than in Fabric; the description says what. */
         DIFFERENT,
+        /** Fabric has no such key. */
+        ADDED,
         /** It has no effect, because it belongs to a part this peer does not have, or is without one in Fabric too. */
         IGNORED
     }
@@ -35,9 +37,10 @@ public record KeyCatalogue(List<Key> entries) {
     /**
      * One key, or all below it where the name ends in {@code .*}.
      *
+     * @param byDefault what applies if the key is not set: a value in backticks, or a description
      * @param what it does, or why nothing
      */
-    public record Key(String name, Treatment treatment, String what) {
+    public record Key(String name, Treatment treatment, String byDefault, String what) {
         /** @param variable of the environment, in whose form all keys are compared */
         private boolean covers(String variable) {
             String own = YamlTree.environmentName(name);
@@ -58,8 +61,8 @@ public record KeyCatalogue(List<Key> entries) {
     }
 
     private static Key entry(String line) {
-        String[] parts = line.split("\\s*\\|\\s*", 3);
-        return new Key(parts[0].strip(), Treatment.valueOf(parts[1].toUpperCase(Locale.ROOT)), parts[2].strip());
+        String[] parts = line.split("\\s*\\|\\s*", 4);
+        return new Key(parts[0].strip(), Treatment.valueOf(parts[1].toUpperCase(Locale.ROOT)), parts[2], parts[3].strip());
     }
 
     /** Of what is set in a file or by variables, the keys that have no effect. */

@@ -30,14 +30,34 @@ class KeyCatalogueTest {
     }
 
     @Test
+    void namesTheDefaultThatApplies() {
+        PeerConfiguration unset = configuredBy(Map.of());
+
+        assertThat(catalogue.entries())
+                .filteredOn(key -> key.byDefault().startsWith("`"))
+                .isNotEmpty()
+                .allSatisfy(key -> {
+                    String variable = "CORE_" + key.name().toUpperCase(Locale.ROOT).replace('.', '_');
+                    assertThat(configuredBy(Map.of(variable, key.byDefault().replace("`", ""))))
+                            .as(key.name())
+                            .isEqualTo(unset);
+                });
+    }
+
+    private static PeerConfiguration configuredBy(Map<String, String> variables) {
+        Settings settings = new Settings(Map.of("peer.tls.enabled", true), variables, Path.of("core.yaml"));
+        return CoreYaml.build(settings, List.of(), List.of());
+    }
+
+    @Test
     void isTheTableInTheManual() throws Exception {
         Path manual = Path.of(System.getProperty("user.dir")).resolve("../docs/configuration.md");
 
-        StringBuilder table = new StringBuilder("| key | here | what |\n|---|---|---|\n");
+        StringBuilder table = new StringBuilder("| key | compared with Fabric | default | meaning |\n|---|---|---|---|\n");
         catalogue
                 .entries()
-                .forEach(key -> table.append("| `%s` | %s | %s |%n"
-                        .formatted(key.name(), key.treatment().name().toLowerCase(Locale.ROOT), key.what())));
+                .forEach(key -> table.append("| `%s` | %s | %s | %s |%n"
+                        .formatted(key.name(), key.treatment().name().toLowerCase(Locale.ROOT), key.byDefault(), key.what())));
         assertThat(Files.readString(manual)).contains(table);
     }
 }
