@@ -12,7 +12,7 @@
   <artifactId>grapevine</artifactId>
   <packaging>pom</packaging>
   <name>Grapevine</name>
-  <description>A gossip peer for Hyperledger Fabric networks, in Java</description>
+  <description>A Hyperledger Fabric peer in Java, built around its gossip service</description>
 
   <modules>
     <module>bom</module>

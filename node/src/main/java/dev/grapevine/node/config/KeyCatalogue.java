@@ -62,7 +62,8 @@ public record KeyCatalogue(List<Key> entries) {
 
     private static Key entry(String line) {
         String[] parts = line.split("\\s*\\|\\s*", 4);
-        return new Key(parts[0].strip(), Treatment.valueOf(parts[1].toUpperCase(Locale.ROOT)), parts[2], parts[3].strip());
+        return new Key(
+                parts[0].strip(), Treatment.valueOf(parts[1].toUpperCase(Locale.ROOT)), parts[2], parts[3].strip());
     }
 
     /** Of what is set in a file or by variables, the keys that have no effect. */

@@ -37,7 +37,8 @@ class KeyCatalogueTest {
                 .filteredOn(key -> key.byDefault().startsWith("`"))
                 .isNotEmpty()
                 .allSatisfy(key -> {
-                    String variable = "CORE_" + key.name().toUpperCase(Locale.ROOT).replace('.', '_');
+                    String variable =
+                            "CORE_" + key.name().toUpperCase(Locale.ROOT).replace('.', '_');
                     assertThat(configuredBy(Map.of(variable, key.byDefault().replace("`", ""))))
                             .as(key.name())
                             .isEqualTo(unset);
@@ -53,11 +54,16 @@ class KeyCatalogueTest {
     void isTheTableInTheManual() throws Exception {
         Path manual = Path.of(System.getProperty("user.dir")).resolve("../docs/configuration.md");
 
-        StringBuilder table = new StringBuilder("| key | compared with Fabric | default | meaning |\n|---|---|---|---|\n");
+        StringBuilder table =
+                new StringBuilder("| key | compared with Fabric | default | meaning |\n|---|---|---|---|\n");
         catalogue
                 .entries()
                 .forEach(key -> table.append("| `%s` | %s | %s | %s |%n"
-                        .formatted(key.name(), key.treatment().name().toLowerCase(Locale.ROOT), key.byDefault(), key.what())));
+                        .formatted(
+                                key.name(),
+                                key.treatment().name().toLowerCase(Locale.ROOT),
+                                key.byDefault(),
+                                key.what())));
         assertThat(Files.readString(manual)).contains(table);
     }
 }
