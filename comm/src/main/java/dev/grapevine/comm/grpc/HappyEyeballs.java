@@ -7,9 +7,14 @@ import io.grpc.LoadBalancer;
 import io.grpc.LoadBalancerProvider;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext.ScheduledHandle;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +31,7 @@ final class HappyEyeballs extends LoadBalancer {
     /** To the first addresses, in their order, or the one that is connected. After a failure each tries again by itself, ever more rarely. */
     private final List<Subchannel> attempts = new ArrayList<>();
 
-    private final Set<Subchannel> failed = new HashSet<>();
+    private final Map<Subchannel, Status> failed = new HashMap<>();
     private @Nullable Subchannel connected;
     private @Nullable ScheduledHandle next;
 
@@ -100,13 +105,30 @@ final class HappyEyeballs extends LoadBalancer {
     }
 
     private void failed(Subchannel attempt, Status why) {
-        failed.add(attempt);
+        failed.put(attempt, why);
         if (attempts.size() < addresses.size()) {
             tryNext();
         } else if (failed.size() == attempts.size()) {
-            tell(ConnectivityState.TRANSIENT_FAILURE, PickResult.withError(why));
+            tell(ConnectivityState.TRANSIENT_FAILURE, PickResult.withError(mostTelling(why)));
             helper.refreshNameResolution();
         }
+    }
+
+    /** A server that accepted the connection and then failed, as in the TLS handshake, says more than an address at which nobody listens. */
+    private Status mostTelling(Status last) {
+        return attempts.stream()
+                .map(attempt -> failed.getOrDefault(attempt, last))
+                .filter(status -> !isUnreachable(status.getCause()))
+                .findFirst()
+                .orElse(last);
+    }
+
+    private static boolean isUnreachable(@Nullable Throwable cause) {
+        return cause instanceof ConnectException
+                || cause instanceof NoRouteToHostException
+                || (cause instanceof SocketException
+                        && String.valueOf(cause.getMessage()).contains("unreachable"))
+                || cause instanceof UnsupportedAddressTypeException;
     }
 
     private void idle(Subchannel attempt) {

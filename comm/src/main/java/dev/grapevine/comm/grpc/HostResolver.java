@@ -1,5 +1,6 @@
 package dev.grapevine.comm.grpc;
 
+import com.google.common.net.InetAddresses;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
@@ -8,6 +9,7 @@ import io.grpc.ProxiedSocketAddress;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -76,6 +78,7 @@ final class HostResolver extends NameResolver {
             return StatusOr.fromValue(
                     proxied == null
                             ? Stream.of(lookup.find(endpoint.host()))
+                                    .flatMap(HostResolver::dialled)
                                     .map(address -> new InetSocketAddress(address, endpoint.port()))
                                     .map(EquivalentAddressGroup::new)
                                     .toList()
@@ -89,6 +92,15 @@ final class HostResolver extends NameResolver {
                     .withDescription("cannot look up " + endpoint.host())
                     .withCause(e));
         }
+    }
+
+    /** Go dials this machine for an address of zeros. For {@code ::} it tries IPv4 as well. */
+    private static Stream<InetAddress> dialled(InetAddress address) {
+        if (!address.isAnyLocalAddress()) {
+            return Stream.of(address);
+        }
+        return (address instanceof Inet4Address ? Stream.of("127.0.0.1") : Stream.of("::1", "127.0.0.1"))
+                .map(InetAddresses::forString);
     }
 
     @Override

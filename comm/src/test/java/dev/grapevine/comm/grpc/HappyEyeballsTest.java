@@ -74,6 +74,23 @@ class HappyEyeballsTest extends TransportFixture {
     }
 
     @Test
+    void aTlsFailureAtOneAddressIsReportedThoughTheOthersRefuse() {
+        RealNode untrusted = node("right", settings(new TestCa("rogue"), false));
+        NameResolverProvider peerFirst = new HostResolver.Provider(
+                host -> new InetAddress[] {InetAddress.getLoopbackAddress(), InetAddress.getByName("127.0.0.2")}, 2);
+        NameResolverRegistry.getDefaultRegistry().register(peerFirst);
+        try {
+            assertThat(probe(node("left"), new RemotePeer(HOST + ":" + untrusted.port(), null))
+                            .rejection()
+                            .detail())
+                    .doesNotContain("Connection refused")
+                    .contains("certification path");
+        } finally {
+            NameResolverRegistry.getDefaultRegistry().deregister(peerFirst);
+        }
+    }
+
+    @Test
     void aHostIsUnreachableOnceAllItsAddressesAre() throws Exception {
         RealNode left = node("left");
         int free;

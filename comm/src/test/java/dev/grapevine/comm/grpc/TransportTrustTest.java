@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which servers and clients a node trusts, by certificate and host name. */
@@ -74,6 +75,16 @@ class TransportTrustTest extends TransportFixture {
 
         assertThat(probe(left, new RemotePeer(host + ":7051", null)).rejection().detail())
                 .contains(host);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.0.0.0, 0.0.0.0", "::, [::]"})
+    void anAddressOfZerosMeansThisMachine(String name, String host) {
+        RealNode right = node("right", new TlsSettings(ca.issue(name), ca.issue(name), false, ca.trust()));
+
+        assertThat(probe(node("left"), new RemotePeer(host + ":" + right.port(), null))
+                        .isAccepted())
+                .isTrue();
     }
 
     @Test
