@@ -32,6 +32,13 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.toLevel(System.getenv("GRAPEVINE_LOG_LEVEL"), Level.WARN));
         root.addAppender(stderr);
+        quietNetty(context);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /** Netty warns on machines without a hardware address, such as some containers, although a random ID serves it as well. */
+    static void quietNetty(LoggerContext context) {
+        context.getLogger("io.grpc.netty.shaded.io.netty.util.internal.MacAddressUtil")
+                .setLevel(Level.ERROR);
     }
 }

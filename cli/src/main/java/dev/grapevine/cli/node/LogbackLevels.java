@@ -4,11 +4,10 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import dev.grapevine.node.operations.LogSpec;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -17,22 +16,21 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
  * has to say, too, which else goes to stderr with a page of stack for each call that a stranger has made up.
  */
 public final class LogbackLevels implements LogSpec {
-    /** Fabric's names, of which an empty one means the usual level. */
-    private static final Map<String, Level> LEVELS = Map.ofEntries(
-            Map.entry("", Level.INFO),
-            Map.entry("payload", Level.TRACE),
-            Map.entry("debug", Level.DEBUG),
-            Map.entry("info", Level.INFO),
-            Map.entry("notice", Level.INFO),
-            Map.entry("warn", Level.WARN),
-            Map.entry("warning", Level.WARN),
-            Map.entry("error", Level.ERROR),
-            Map.entry("critical", Level.ERROR),
-            Map.entry("dpanic", Level.ERROR),
-            Map.entry("panic", Level.ERROR),
-            Map.entry("fatal", Level.ERROR));
+    private static final Map<String, Level> LEVELS = Map.of(
+            "payload", Level.TRACE,
+            "debug", Level.DEBUG,
+            "info", Level.INFO,
+            "warn", Level.WARN,
+            "error", Level.ERROR,
+            "dpanic", Level.ERROR,
+            "panic", Level.ERROR,
+            "fatal", Level.ERROR);
+    private static final Map<String, String> ALIASES =
+            Map.of("", "info", "notice", "info", "warning", "warn", "critical", "error");
 
     private final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    private String current =
+            context.getLogger(Logger.ROOT_LOGGER_NAME).getLevel().toString().toLowerCase(Locale.ROOT);
 
     /** Sends the platform's own log, which gRPC uses, the way of all others. */
     public LogbackLevels() {
@@ -40,53 +38,54 @@ public final class LogbackLevels implements LogSpec {
         SLF4JBridgeHandler.install();
     }
 
+    /** Returns the spec as a Go peer normalises it: the loggers in order, then the default level. */
     @Override
-    public String current() {
-        StringBuilder spec = new StringBuilder(
-                name(context.getLogger(Logger.ROOT_LOGGER_NAME).getLevel()));
-        for (Logger logger : context.getLoggerList()) {
-            if (logger.getLevel() != null && !logger.getName().equals(Logger.ROOT_LOGGER_NAME)) {
-                spec.append(':').append(logger.getName()).append('=').append(name(logger.getLevel()));
-            }
-        }
-        return spec.toString();
-    }
-
-    private static String name(Level level) {
-        return level.toString().toLowerCase(Locale.ROOT);
+    public synchronized String current() {
+        return current;
     }
 
     @Override
-    public void activate(String spec) {
-        Map<String, Level> wanted = new TreeMap<>();
-        for (String field : spec.split(":", -1)) {
-            String text = field.trim();
-            int equals = text.indexOf('=');
+    public synchronized void activate(String spec) {
+        String root = "info";
+        Map<String, String> loggers = new TreeMap<>();
+        for (String segment : spec.split(":", -1)) {
+            int equals = segment.indexOf('=');
+            String level = level(segment.substring(equals + 1), spec, segment);
             if (equals < 0) {
-                wanted.put(Logger.ROOT_LOGGER_NAME, level(text));
+                root = level;
+            } else if (equals == 0) {
+                throw invalid(spec, "no logger specified in segment '" + segment + "'");
             } else {
-                for (String logger :
-                        new ArrayList<>(List.of(text.substring(0, equals).split(",", -1)))) {
-                    wanted.put(logger.trim(), level(text.substring(equals + 1)));
+                for (String logger : segment.substring(0, equals).split(",", -1)) {
+                    loggers.put(logger.trim(), level);
                 }
             }
         }
         for (Logger logger : context.getLoggerList()) {
-            if (!logger.getName().equals(Logger.ROOT_LOGGER_NAME)) {
-                logger.setLevel(null);
-            }
+            logger.setLevel(logger.getName().equals(Logger.ROOT_LOGGER_NAME) ? LEVELS.get(root) : null);
         }
         context.getLogger("io.grpc").setLevel(Level.WARN);
         context.getLogger("io.grpc.netty.shaded.io.grpc").setLevel(Level.ERROR);
-        wanted.forEach((logger, level) -> context.getLogger(logger).setLevel(level));
+        LogSetup.quietNetty(context);
+        loggers.forEach((logger, level) -> context.getLogger(logger).setLevel(LEVELS.get(level)));
+        current = loggers.entrySet().stream()
+                        .map(logger -> logger.getKey() + "=" + logger.getValue() + ":")
+                        .sorted()
+                        .collect(Collectors.joining())
+                + root;
     }
 
-    private static Level level(String text) {
-        Level level = LEVELS.get(text.trim().toLowerCase(Locale.ROOT));
-        if (level == null) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is no logging level; it must be debug, info, warn or error");
+    /** Returns the name under which Fabric reports a level. */
+    private static String level(String text, String spec, String segment) {
+        String name = text.trim().toLowerCase(Locale.ROOT);
+        String level = ALIASES.getOrDefault(name, name);
+        if (!LEVELS.containsKey(level)) {
+            throw invalid(spec, "bad segment '" + segment + "'; the levels are debug, info, warn and error");
         }
         return level;
+    }
+
+    private static IllegalArgumentException invalid(String spec, String cause) {
+        return new IllegalArgumentException("invalid logging specification '" + spec + "': " + cause);
     }
 }

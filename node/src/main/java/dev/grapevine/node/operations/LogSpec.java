@@ -2,7 +2,7 @@ package dev.grapevine.node.operations;
 
 /** The logging backend, as far as its levels can be changed while it runs. Safe from any thread. */
 public interface LogSpec {
-    /** The levels in force, as Fabric writes them: {@code info:dev.grapevine.comm=debug}. */
+    /** The levels in force, as Fabric writes them: {@code dev.grapevine.comm=debug:info}. */
     String current();
 
     /**

@@ -1,8 +1,9 @@
 package dev.grapevine.node.operations;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.proto.json.GoJson;
+import dev.grapevine.proto.json.JsonException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -85,20 +86,15 @@ public final class Pages {
         }
 
         private Reply activate(byte[] body) {
-            Object request;
             try {
-                // JSON is YAML.
-                request = YamlText.parse(ByteString.copyFrom(body));
-            } catch (IllegalArgumentException e) {
-                return Reply.json(400, "error", "the body " + e.getMessage());
-            }
-            try {
-                if (!(request instanceof Map<?, ?> members) || !(members.get("spec") instanceof String spec)) {
+                GoJson spec =
+                        GoJson.parse("the body", ByteString.copyFrom(body)).field("spec");
+                if (spec.kind() == GoJson.Kind.NULL) {
                     return Reply.json(400, "error", "the body must be like {\"spec\":\"info\"}");
                 }
-                logging.activate(spec);
+                logging.activate(spec.string());
                 return Reply.empty(204);
-            } catch (IllegalArgumentException e) {
+            } catch (JsonException | IllegalArgumentException e) {
                 return Reply.json(400, "error", String.valueOf(e.getMessage()));
             }
         }
