@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,12 +20,15 @@ import java.util.zip.ZipFile;
 import org.hyperledger.fabric.protos.common.Block;
 import org.jspecify.annotations.Nullable;
 
-/** The blocks in {@code 0.block}, {@code 1.block} and so on, of a folder or a zip file. */
+/** The blocks in {@code 0.block}, {@code 1.block} and so on, of a directory, of a zip file, or of the one directory in a zip file that has blocks. */
 public final class BlockFiles implements Iterator<Block>, AutoCloseable {
     private static final Pattern NAME = Pattern.compile("(0|[1-9]\\d{0,17})\\.block");
 
     private final Path source;
     private final @Nullable ZipFile zip;
+    /** The directory of the blocks within the zip file, with its separator. */
+    private final String prefix;
+
     private long next;
 
     /** @throws CommandFailure if there is no block, or the numbers have a gap */
@@ -31,10 +36,27 @@ public final class BlockFiles implements Iterator<Block>, AutoCloseable {
         this.source = source;
         try {
             this.zip = Files.isDirectory(source) ? null : new ZipFile(source.toFile());
+            this.prefix = zip == null ? "" : directoryOfBlocks(zip, source);
             demandNoGap();
         } catch (IOException e) {
             throw new CommandFailure("cannot read " + source + ", which should be a folder or a zip file of blocks", e);
         }
+    }
+
+    /** Windows PowerShell separates directories with backslashes. */
+    private static String directoryOfBlocks(ZipFile zip, Path source) {
+        SortedSet<String> directories = new TreeSet<>();
+        zip.stream().map(ZipEntry::getName).forEach(path -> {
+            int start = Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1;
+            if (NAME.matcher(path.substring(start)).matches()) {
+                directories.add(path.substring(0, start));
+            }
+        });
+        if (directories.size() > 1 && !directories.contains("")) {
+            throw new CommandFailure(source + " has blocks in several directories: " + String.join(", ", directories)
+                    + "; unpack it and name one of them");
+        }
+        return directories.isEmpty() ? "" : directories.first();
     }
 
     private void demandNoGap() throws IOException {
@@ -58,11 +80,14 @@ public final class BlockFiles implements Iterator<Block>, AutoCloseable {
     private Stream<String> names() throws IOException {
         return zip == null
                 ? Files.list(source).map(file -> String.valueOf(file.getFileName()))
-                : zip.stream().map(ZipEntry::getName);
+                : zip.stream()
+                        .map(ZipEntry::getName)
+                        .filter(path -> path.startsWith(prefix))
+                        .map(path -> path.substring(prefix.length()));
     }
 
     private String name() {
-        return Long.toUnsignedString(next) + ".block";
+        return prefix + Long.toUnsignedString(next) + ".block";
     }
 
     @Override

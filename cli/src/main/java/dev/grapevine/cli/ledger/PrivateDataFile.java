@@ -1,7 +1,5 @@
 package dev.grapevine.cli.ledger;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.crypto.config.ChannelConfig;
@@ -11,6 +9,7 @@ import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.pvtstore.ReplayedPrivateData;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.proto.json.GoJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,11 +35,10 @@ final class PrivateDataFile {
 
     /** @throws CommandFailure if the file cannot be read or a line is malformed; the message never quotes the line */
     PrivateDataFile(Path file) {
-        ObjectMapper json = new ObjectMapper();
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             int number = 1;
             for (String line = lines.readLine(); line != null; line = lines.readLine(), number++) {
-                if (!line.isBlank() && !add(json, line)) {
+                if (!line.isBlank() && !add(line)) {
                     throw new CommandFailure(
                             "line " + number + " of " + file
                                     + " is not JSON with the numbers 'block' and 'transaction', and with 'data': a rwset.TxPvtReadWriteSet in base64");
@@ -51,20 +49,20 @@ final class PrivateDataFile {
         }
     }
 
-    private boolean add(ObjectMapper json, String text) {
+    private boolean add(String text) {
         try {
-            JsonNode line = json.readTree(text);
-            if (!line.path("block").isIntegralNumber()
-                    || !line.path("transaction").isIntegralNumber()
-                    || !line.path("data").isTextual()) {
+            GoJson line = GoJson.parse("line", ByteString.copyFromUtf8(text));
+            if (line.field("block").kind() == GoJson.Kind.NULL
+                    || line.field("transaction").kind() == GoJson.Kind.NULL
+                    || line.field("data").kind() == GoJson.Kind.NULL) {
                 return false;
             }
             Height place = new Height(
-                    line.path("block").asLong(), line.path("transaction").asLong());
+                    line.field("block").uint64(), line.field("transaction").uint64());
             TxPvtReadWriteSet sets = TxPvtReadWriteSet.parseFrom(
-                    Base64.getDecoder().decode(line.path("data").asText()));
+                    Base64.getDecoder().decode(line.field("data").string()));
             byBlock.computeIfAbsent(place.block(), first -> new ArrayList<>())
-                    .add(new Line(line.path("channel").asText(), TransactionSets.split(place, sets)));
+                    .add(new Line(line.field("channel").string(), TransactionSets.split(place, sets)));
             return true;
         } catch (IOException | IllegalArgumentException e) {
             return false;

@@ -1,7 +1,5 @@
 package dev.grapevine.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
@@ -16,7 +14,8 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import java.io.IOException;
+import dev.grapevine.proto.json.GoJson;
+import dev.grapevine.proto.json.JsonException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,44 +135,38 @@ final class VerifyPolicyCommand implements Callable<Integer> {
 
         /** @throws CommandFailure if the file or one it names cannot be read */
         List<SignedData> read() {
-            JsonNode root = parse(Input.read(file));
-            JsonNode set = root.isArray() ? root : root.path("signature_set");
-            if (!set.isArray()) {
-                throw new CommandFailure(file + " holds neither an array of signatures nor one called signature_set");
-            }
-            List<SignedData> signatures = new ArrayList<>();
-            for (JsonNode entry : set) {
-                signatures.add(signature(entry));
-            }
-            return signatures;
-        }
-
-        private JsonNode parse(ByteString json) {
             try {
-                return new ObjectMapper().readTree(json.newInput());
-            } catch (IOException e) {
-                throw new CommandFailure(file + " is not JSON", e);
+                GoJson root = GoJson.parse(file.toString(), Input.read(file));
+                GoJson set = root.kind() == GoJson.Kind.OBJECT ? root.field("signature_set") : root;
+                if (set.kind() != GoJson.Kind.ARRAY) {
+                    throw new CommandFailure(
+                            file + " holds neither an array of signatures nor one called signature_set");
+                }
+                List<SignedData> signatures = new ArrayList<>();
+                for (GoJson entry : set.elements()) {
+                    Path identity = file.resolveSibling(text(entry.field("identity_file")));
+                    signatures.add(new SignedData(
+                            Input.read(identity), bytes(entry.field("data")), bytes(entry.field("signature"))));
+                }
+                return signatures;
+            } catch (JsonException e) {
+                throw new CommandFailure(String.valueOf(e.getMessage()));
             }
         }
 
-        private SignedData signature(JsonNode entry) {
-            Path identity = file.resolveSibling(text(entry, "identity_file"));
-            return new SignedData(Input.read(identity), bytes(entry, "data"), bytes(entry, "signature"));
-        }
-
-        private ByteString bytes(JsonNode entry, String field) {
+        private static ByteString bytes(GoJson field) throws JsonException {
             try {
-                return Hex.parse(text(entry, field));
+                return Hex.parse(text(field));
             } catch (IllegalArgumentException e) {
-                throw new CommandFailure(file + ": " + field + " is not hexadecimal", e);
+                throw field.error("is not hexadecimal");
             }
         }
 
-        private String text(JsonNode entry, String field) {
-            if (!entry.path(field).isTextual()) {
-                throw new CommandFailure(file + ": a signature has no " + field);
+        private static String text(GoJson field) throws JsonException {
+            if (field.kind() == GoJson.Kind.NULL) {
+                throw field.error("is missing");
             }
-            return entry.path(field).asText();
+            return field.string();
         }
     }
 }

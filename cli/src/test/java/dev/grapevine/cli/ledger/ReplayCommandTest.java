@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
@@ -112,6 +114,26 @@ class ReplayCommandTest {
         assertThat(replay("--snapshot", snapshot.toString(), "--state-database", "couchdb")
                         .exitCode())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void readsAZippedDirectoryAndRefusesToChooseAmongSeveral() throws IOException {
+        assertThat(replayZipOf("blocks/", "__MACOSX/blocks/").out()).contains("2 blocks, no differences");
+        assertThat(replayZipOf("backup\\blocks\\").out()).contains("2 blocks, no differences");
+        assertThat(replayZipOf("a/", "b/").err()).contains("has blocks in several directories: a/, b/");
+    }
+
+    private CommandRun replayZipOf(String... directories) throws IOException {
+        Path file = folder.resolve("blocks.zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            for (String directory : directories) {
+                for (String name : List.of("0.block", "1.block")) {
+                    zip.putNextEntry(new ZipEntry(directory + (directory.startsWith("__MACOSX") ? "._" : "") + name));
+                    Files.copy(folder.resolve(name), zip);
+                }
+            }
+        }
+        return CommandRun.of("ledger", "replay", file.toString());
     }
 
     @Test
