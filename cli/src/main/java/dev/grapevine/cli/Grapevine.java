@@ -157,10 +157,11 @@ public final class Grapevine {
         command.addSubcommand(new CommandLine.HelpCommand());
         FailureReport failures = new FailureReport();
         command.registerConverter(String.class, new ArgumentText())
+                .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler(failures)
                 .setParameterExceptionHandler(failures);
-        shareVersion(command);
+        configure(command);
         return command;
     }
 
@@ -171,9 +172,13 @@ public final class Grapevine {
         return new CommandLine(outline);
     }
 
-    /** Every command tells the version of the whole. */
-    private static void shareVersion(CommandLine command) {
+    /** Every command reports the version of the whole, and takes its arguments as data. */
+    private static void configure(CommandLine command) {
         command.getCommandSpec().versionProvider(new BuildVersion());
-        command.getSubcommands().values().forEach(Grapevine::shareVersion);
+        if (command.getSubcommands().isEmpty()
+                && !command.getCommandSpec().positionalParameters().isEmpty()) {
+            command.getCommandSpec().preprocessor(new DataArguments());
+        }
+        command.getSubcommands().values().forEach(Grapevine::configure);
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
@@ -27,6 +28,18 @@ public final class Output {
     public void print(JsonNode forPrograms, String forPeople) {
         spec.commandLine().getOut().println(json ? Json.line(forPrograms) : Printable.lines(forPeople));
         spec.commandLine().getOut().flush();
+    }
+
+    public boolean isJson() {
+        return json;
+    }
+
+    /** Writes bytes to stdout as they are. */
+    public void write(ByteString bytes) {
+        System.out.write(bytes.toByteArray(), 0, bytes.size());
+        if (System.out.checkError()) {
+            throw new CommandFailure("cannot write the result to stdout");
+        }
     }
 
     /** Tells on stderr what the result lacks. */

@@ -2,6 +2,7 @@ package dev.grapevine.cli.cluster;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
+import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.proto.admin.MemberEvent;
@@ -52,8 +53,7 @@ public final class EventCommand {
             @Parameters(index = "0", paramLabel = "NAME", description = NAME) String name) {
         try (var connection = node.open(node.address())) {
             new AdminClient(connection).useMembers(MemberUse.newBuilder().setWatch(name), word -> {
-                String value = word.getValue().toStringUtf8();
-                node.print(Json.object().put("event", value), value);
+                node.print(ValueText.put(Json.object(), "event", word.getValue()), ValueText.of(word.getValue()));
             });
         }
     }

@@ -3,6 +3,7 @@ package dev.grapevine.cli.cluster;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Json;
+import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.proto.admin.MemberUse;
@@ -28,8 +29,8 @@ final class MemberAnswers {
             new TreeMap<>(word.getPropertiesMap()).forEach(member.putObject("properties")::put);
             if (wanted.hasAsk()) {
                 member.put(
-                        word.getFault().isEmpty() ? "answer" : "fault",
-                        word.getFault().isEmpty() ? word.getValue().toStringUtf8() : word.getFault());
+                        word.getFault().isEmpty() ? ValueText.field("answer", word.getValue()) : "fault",
+                        word.getFault().isEmpty() ? ValueText.of(word.getValue()) : word.getFault());
             }
         }
         String text = words.stream()
@@ -41,7 +42,7 @@ final class MemberAnswers {
     }
 
     private static String said(MemberWord word) {
-        return word.getFault().isEmpty() ? word.getValue().toStringUtf8() : "(" + word.getFault() + ")";
+        return word.getFault().isEmpty() ? ValueText.of(word.getValue()) : "(" + word.getFault() + ")";
     }
 
     private static String properties(MemberWord word) {

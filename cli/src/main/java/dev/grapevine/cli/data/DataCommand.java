@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.KeyText;
+import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.proto.admin.SharedMapUse;
@@ -93,12 +94,13 @@ public final class DataCommand {
         Map<String, ByteString> values = node.ask(
                 connection -> new AdminClient(connection).useSharedMap(map.organisation, wanted.setMap(map.name)));
         ObjectNode json = Json.object();
-        ObjectNode shown = json.putObject("values");
-        new TreeMap<>(values).forEach((key, value) -> shown.put(key, value.toStringUtf8()));
+        json.putObject("values");
+        new TreeMap<>(values)
+                .forEach((key, value) -> json.withObjectProperty(ValueText.field("values", value))
+                        .put(key, ValueText.of(value)));
         String text = new TreeMap<>(values)
                 .entrySet().stream()
-                        .map(each -> KeyText.of(each.getKey()) + "  "
-                                + each.getValue().toStringUtf8())
+                        .map(each -> KeyText.of(each.getKey()) + "  " + ValueText.of(each.getValue()))
                         .collect(Collectors.joining(System.lineSeparator()));
         node.print(json, text.isEmpty() ? "no value" : text);
     }

@@ -1,10 +1,9 @@
 package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.KeyText;
-import dev.grapevine.proto.Hex;
+import dev.grapevine.cli.ValueText;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyState;
 import java.time.Instant;
@@ -88,8 +87,10 @@ public final class LedgerCommand {
 
     private static void print(ChaincodeOptions chaincode, KeyState key, String before) {
         ObjectNode json = Json.object().put("key", key.getKey());
-        putValue(json, key.getValue()).put("block", key.getBlock()).put("transaction", key.getTransaction());
-        chaincode.node().print(json, before + text(key.getValue()));
+        ValueText.put(json, "value", key.getValue())
+                .put("block", key.getBlock())
+                .put("transaction", key.getTransaction());
+        chaincode.node().print(json, before + ValueText.of(key.getValue()));
     }
 
     @Command(
@@ -125,15 +126,7 @@ public final class LedgerCommand {
                         change.getTransaction(),
                         time,
                         change.getTransactionId(),
-                        change.getDeleted() ? "(deleted)" : text(change.getValue()));
-        chaincode.node().print(putValue(json, change.getValue()), text);
-    }
-
-    private static String text(ByteString value) {
-        return value.isValidUtf8() ? value.toStringUtf8() : Hex.of(value);
-    }
-
-    static ObjectNode putValue(ObjectNode json, ByteString value) {
-        return json.put(value.isValidUtf8() ? "value" : "value_hex", text(value));
+                        change.getDeleted() ? "(deleted)" : ValueText.of(change.getValue()));
+        chaincode.node().print(ValueText.put(json, "value", change.getValue()), text);
     }
 }

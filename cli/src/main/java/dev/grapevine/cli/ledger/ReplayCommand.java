@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
+import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
@@ -142,7 +143,7 @@ final class ReplayCommand implements Callable<Integer> {
             if (change.value().isEmpty()) {
                 json.put(change.exists() ? "missing" : "deleted", true);
             } else {
-                LedgerCommand.putValue(json.put("key", change.key().toStringUtf8()), change.value());
+                ValueText.put(json.put("key", change.key().toStringUtf8()), "value", change.value());
             }
         }
         return all;
