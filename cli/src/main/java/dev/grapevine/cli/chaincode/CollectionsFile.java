@@ -1,64 +1,92 @@
 package dev.grapevine.cli.chaincode;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
-import java.io.IOException;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.proto.json.GoJson;
+import dev.grapevine.proto.json.JsonException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
 import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 
-/** Reads the collections of a chaincode from the JSON file that {@code peer lifecycle chaincode} takes, with the same defaults. */
-final class CollectionsFile {
-    private CollectionsFile() {}
+/**
+ * Reads the collections of a chaincode from the JSON file that {@code peer lifecycle chaincode} takes, with the same result.
+ *
+ * @param warnings is told of unknown keys. Fabric ignores them, so a misspelt key switches a protection off
+ */
+record CollectionsFile(Path file, Consumer<String> warnings) {
+    private static final List<String> KEYS = List.of(
+            "name",
+            "policy",
+            "requiredPeerCount",
+            "maxPeerCount",
+            "blockToLive",
+            "memberOnlyRead",
+            "memberOnlyWrite",
+            "endorsementPolicy");
+    private static final List<String> POLICY_KEYS = List.of("signaturePolicy", "channelConfigPolicy");
 
-    static CollectionConfigPackage read(Path file) {
-        JsonNode all;
-        try {
-            all = new ObjectMapper().readTree(Input.read(file).newInput());
-        } catch (IOException e) {
-            throw new CommandFailure(file + " is not JSON", e);
-        }
-        if (!all.isArray()) {
-            throw new CommandFailure(file + " must hold an array of collections, each with name and policy");
-        }
+    CollectionConfigPackage read() {
         CollectionConfigPackage.Builder collections = CollectionConfigPackage.newBuilder();
-        for (JsonNode collection : all) {
-            if (!collection.path("name").isTextual()
-                    || !collection.path("policy").isTextual()) {
-                throw new CommandFailure("a collection in " + file + " lacks its name or its policy: " + collection);
+        try {
+            for (GoJson json : GoJson.parse(file.toString(), Input.read(file)).elements()) {
+                collections.addConfigBuilder().setStaticCollectionConfig(collection(json));
             }
-            collections.addConfigBuilder().setStaticCollectionConfig(collection(collection));
+        } catch (JsonException e) {
+            throw new CommandFailure(String.valueOf(e.getMessage()));
         }
         return collections.build();
     }
 
-    private static StaticCollectionConfig.Builder collection(JsonNode json) {
+    private StaticCollectionConfig.Builder collection(GoJson json) throws JsonException {
+        warnOfUnknownKeys(json, KEYS);
         StaticCollectionConfig.Builder collection = StaticCollectionConfig.newBuilder()
-                .setName(json.path("name").asText())
-                .setMemberOrgsPolicy(CollectionPolicyConfig.newBuilder()
-                        .setSignaturePolicy(
-                                PolicyText.signatures(json.path("policy").asText())))
-                .setRequiredPeerCount(json.path("requiredPeerCount").asInt(0))
-                .setMaximumPeerCount(json.path("maxPeerCount").asInt(1))
-                .setBlockToLive(json.path("blockToLive").asLong(0))
-                .setMemberOnlyRead(json.path("memberOnlyRead").asBoolean())
-                .setMemberOnlyWrite(json.path("memberOnlyWrite").asBoolean());
-        String signatures =
-                json.path("endorsementPolicy").path("signaturePolicy").asText();
-        String ofChannel =
-                json.path("endorsementPolicy").path("channelConfigPolicy").asText();
-        if (!signatures.isEmpty() && !ofChannel.isEmpty()) {
-            throw new CommandFailure("collection " + collection.getName()
-                    + " has both a signaturePolicy and a channelConfigPolicy; keep one");
-        }
-        if (!signatures.isEmpty()) {
-            collection.getEndorsementPolicyBuilder().setSignaturePolicy(PolicyText.signatures(signatures));
-        } else if (!ofChannel.isEmpty()) {
-            collection.getEndorsementPolicyBuilder().setChannelConfigPolicyReference(ofChannel);
+                .setName(required(json.field("name")))
+                .setMemberOrgsPolicy(
+                        CollectionPolicyConfig.newBuilder().setSignaturePolicy(policy(json.field("policy"))))
+                .setRequiredPeerCount(json.field("requiredPeerCount").int32(0))
+                .setMaximumPeerCount(json.field("maxPeerCount").int32(1))
+                .setBlockToLive(json.field("blockToLive").uint64())
+                .setMemberOnlyRead(json.field("memberOnlyRead").bool())
+                .setMemberOnlyWrite(json.field("memberOnlyWrite").bool());
+        GoJson endorsement = json.field("endorsementPolicy");
+        warnOfUnknownKeys(endorsement, POLICY_KEYS);
+        GoJson signatures = endorsement.field("signaturePolicy");
+        String reference = endorsement.field("channelConfigPolicy").string();
+        if (!signatures.string().isEmpty() && !reference.isEmpty()) {
+            throw endorsement.error("has both a signaturePolicy and a channelConfigPolicy; keep one");
+        } else if (!signatures.string().isEmpty()) {
+            collection.getEndorsementPolicyBuilder().setSignaturePolicy(policy(signatures));
+        } else if (!reference.isEmpty()) {
+            collection.getEndorsementPolicyBuilder().setChannelConfigPolicyReference(reference);
         }
         return collection;
+    }
+
+    private void warnOfUnknownKeys(GoJson object, List<String> known) throws JsonException {
+        for (String key : object.otherKeys(known)) {
+            warnings.accept(object.field(key)
+                    .error("is not a known key and has no effect; the keys are " + String.join(", ", known))
+                    .getMessage());
+        }
+    }
+
+    private static String required(GoJson field) throws JsonException {
+        if (field.string().isEmpty()) {
+            throw field.error("is missing or empty");
+        }
+        return field.string();
+    }
+
+    private static SignaturePolicyEnvelope policy(GoJson field) throws JsonException {
+        try {
+            return PolicyText.signatures(required(field));
+        } catch (WrongUsage e) {
+            throw field.error("is invalid: " + e.getMessage());
+        }
     }
 }

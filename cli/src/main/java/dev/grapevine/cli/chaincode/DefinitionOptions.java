@@ -1,12 +1,16 @@
 package dev.grapevine.cli.chaincode;
 
+import dev.grapevine.cli.WrongUsage;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The definition of a chaincode, for which all organisations give the same options. */
+/** The definition of a chaincode, on which all organisations agree. An option that is left out keeps its value. */
 final class DefinitionOptions {
+    static final String FIRST_VERSION = "1.0";
+
     @Option(
             names = {"-n", "--name"},
             required = true,
@@ -17,16 +21,15 @@ final class DefinitionOptions {
     @Option(
             names = {"-v", "--chaincode-version"},
             paramLabel = "VERSION",
-            defaultValue = "1.0",
-            description = "The version; all organisations give the same (${DEFAULT-VALUE}).")
-    private String version = "";
+            description = "The version; at first " + FIRST_VERSION + ".")
+    private @Nullable String version;
 
     @Option(
             names = "--policy",
             paramLabel = "POLICY",
             description =
                     "Who has to endorse, such as \"AND('Org1MSP.peer','Org2MSP.peer')\", or the path of a policy of the"
-                            + " channel; without it /Channel/Application/Endorsement.")
+                            + " channel; at first /Channel/Application/Endorsement.")
     private @Nullable String policy;
 
     @Option(
@@ -36,33 +39,54 @@ final class DefinitionOptions {
     private @Nullable Path collections;
 
     @Option(names = "--init-required", description = "Whether a first call has to initialise each version.")
-    private boolean initRequired;
+    private @Nullable Boolean initRequired;
+
+    @Option(names = "--no-init-required", description = "Undo --init-required.")
+    private boolean noInitRequired;
 
     String name() {
         return name;
     }
 
-    String label() {
-        return name + "_" + version;
+    /** Whether the user has named the chaincode and said nothing else about its definition. */
+    boolean isEmpty() {
+        return version == null && policy == null && collections == null && initRequired == null && !noInitRequired;
     }
 
-    /** The definition without sequence and package. */
-    ApproveChaincodeDefinitionForMyOrgArgs.Builder definition() {
-        ApproveChaincodeDefinitionForMyOrgArgs.Builder definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
-                .setName(name)
-                .setVersion(version)
-                .setInitRequired(initRequired);
+    /** Returns a definition with the given options in place of its values. */
+    ApproveChaincodeDefinitionForMyOrgArgs applyTo(
+            ApproveChaincodeDefinitionForMyOrgArgs base, Consumer<String> warnings) {
+        if (initRequired != null && noInitRequired) {
+            throw new WrongUsage("--init-required and --no-init-required contradict each other");
+        }
+        ApproveChaincodeDefinitionForMyOrgArgs.Builder definition = base.toBuilder();
+        if (version != null) {
+            definition.setVersion(version);
+        }
         if (policy != null) {
             definition.setValidationParameter(PolicyText.endorsement(policy).toByteString());
         }
-        return collections == null ? definition : definition.setCollections(CollectionsFile.read(collections));
+        if (collections != null) {
+            definition.setCollections(new CollectionsFile(collections, warnings).read());
+        }
+        if (initRequired != null || noInitRequired) {
+            definition.setInitRequired(Boolean.TRUE.equals(initRequired));
+        }
+        return definition.build();
     }
 
-    /** The options for another organisation's shell. */
-    String text() {
-        return "-n " + name + " -v " + version
-                + (policy == null ? "" : " --policy \"" + policy.replace('"', '\'') + "\"")
-                + (collections == null ? "" : " --collections " + collections.getFileName())
-                + (initRequired ? " --init-required" : "");
+    /** Returns the options with which another organisation gets from the committed definition to the wanted one. */
+    String text(ApproveChaincodeDefinitionForMyOrgArgs committed, ApproveChaincodeDefinitionForMyOrgArgs wanted) {
+        StringBuilder text = new StringBuilder("-n " + name + " -v " + wanted.getVersion());
+        if (!wanted.getValidationParameter().equals(committed.getValidationParameter())) {
+            text.append(" --policy \"" + Policies.text(wanted.getValidationParameter()) + "\"");
+        }
+        if (!wanted.getCollections().equals(committed.getCollections())) {
+            text.append(" --collections " + (collections == null ? "FILE" : collections.getFileName()));
+        }
+        if (wanted.getInitRequired() != committed.getInitRequired()) {
+            text.append(wanted.getInitRequired() ? " --init-required" : " --no-init-required");
+        }
+        return text.toString();
     }
 }

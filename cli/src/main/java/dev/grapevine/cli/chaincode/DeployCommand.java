@@ -1,19 +1,24 @@
 package dev.grapevine.cli.chaincode;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
+import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.LifecycleClient;
 import java.util.ArrayList;
 import java.util.List;
-import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Brings a chaincode that runs as a service into force: packs, installs, approves and commits, as far as that is still to be done. */
 @Command(
@@ -22,8 +27,8 @@ import picocli.CommandLine.Option;
             "Have a chaincode that runs as a service take effect in a channel: pack its address, install that on the"
                     + " peer, approve the definition for the caller's organisation, and commit it once enough have"
                     + " approved.",
-            "Each organisation runs this command; run again, it does only what is left. A changed definition becomes"
-                    + " the next one. Only for administrators of the peer's organisation."
+            "Each organisation runs this command; run again, it does only what is left. Options that are left out keep"
+                    + " their values, and a changed definition becomes the next one. Only for administrators of the peer's organisation."
         },
         mixinStandardHelpOptions = true)
 final class DeployCommand implements Runnable {
@@ -46,58 +51,159 @@ final class DeployCommand implements Runnable {
             description = "Further peers of the organisation that are to run the chaincode.")
     private List<String> others = new ArrayList<>();
 
+    @Mixin
+    private StartOptions start = new StartOptions();
+
+    @Spec
+    private CommandSpec spec;
+
+    private final List<String> done = new ArrayList<>();
+    private final List<Change> changes = new ArrayList<>();
+    private final ObjectNode json = Json.object();
+
+    /** The package that the organisation is to approve. */
+    private record Packed(String id, ByteString file, ServiceConnection connection, boolean isNew) {}
+
     @Override
     public void run() {
-        ByteString file = ServicePackage.of(definition.label(), service.connection());
-        PackageId id = PackageId.of(definition.label(), file);
-        ApproveChaincodeDefinitionForMyOrgArgs.Builder wanted = definition.definition();
-        wanted.getSourceBuilder().getLocalPackageBuilder().setPackageId(id.text());
+        start.check(spec.commandLine().getParseResult().originalArgs());
         node.tell(connection -> {
             LifecycleClient lifecycle = new LifecycleClient(connection, channel.name());
-            Deployment deployment = new Deployment(lifecycle, wanted);
-            List<String> done = new ArrayList<>();
-            if (installEverywhere(lifecycle, id, file)) {
-                done.add("installed");
+            Deployment deployment = new Deployment(lifecycle, definition, this::warn);
+            changes.addAll(deployment.changes());
+            Packed packed = pack(lifecycle, deployment);
+            deployment.warnings(packed.id()).forEach(this::warn);
+            Optional<LocalChaincode> local = startUnlessRunning(packed, deployment, connection.mspId());
+            try {
+                List<String> missing = deploy(lifecycle, deployment, packed);
+                boolean connected = missing.isEmpty()
+                        && start.waits()
+                        && start.awaitConnection(lifecycle, definition.name(), packed.id(), local);
+                String text = outcome(deployment, packed, missing) + chaincode(packed, local, connected);
+                node.print(json, text);
+            } catch (RuntimeException failure) {
+                local.ifPresent(LocalChaincode::stop);
+                throw failure;
             }
-            if (deployment.approve()) {
-                done.add("approved");
-            }
-            List<String> missing = deployment.isInForce() ? List.of() : deployment.commit();
-            if (!deployment.isInForce() && missing.isEmpty()) {
-                done.add("committed");
-            }
-            report(id, deployment.sequence(), done, missing);
         });
     }
 
-    /** False if all peers had the package. */
-    private boolean installEverywhere(LifecycleClient lifecycle, PackageId id, ByteString file) {
-        boolean any = lifecycle.install(id.text(), file);
-        for (String other : others) {
-            try (Connection connection = node.open(other)) {
-                any |= new LifecycleClient(connection, channel.name()).install(id.text(), file);
-            }
-        }
-        return any;
+    private void warn(String warning) {
+        node.output().remark("grapevine: warning: " + warning);
     }
 
-    private void report(PackageId id, long sequence, List<String> done, List<String> missing) {
-        ObjectNode json = Json.object()
-                .put("channel", channel.name())
+    /** Keeps the approved package unless an option changes the connection. */
+    private Packed pack(LifecycleClient lifecycle, Deployment deployment) {
+        Optional<String> approved = deployment.approvedPackage();
+        Optional<ByteString> installed = approved.flatMap(lifecycle::installedPackage);
+        ServiceConnection before = installed.map(ServiceConnection::in).orElse(ServiceConnection.NONE);
+        if (service.isEmpty() && installed.isPresent()) {
+            return new Packed(approved.orElseThrow(), installed.get(), before, false);
+        }
+        ServiceConnection connection = service.applyTo(before);
+        if (connection.address().isEmpty()) {
+            if (!start.hasCommand()) {
+                throw new WrongUsage("Missing option: '--address=HOST:PORT', or a command after '--'"
+                        + approved.filter(id -> installed.isEmpty())
+                                .map(id -> ". The approved package " + id + " is not installed on this peer.")
+                                .orElse(""));
+            }
+            connection = connection.withAddress(LocalChaincode.freeAddress(node.address()));
+        }
+        String label = definition.name() + "_" + deployment.wanted().getVersion();
+        ByteString file = ServicePackage.of(label, connection.json());
+        String id = PackageId.of(label, file).text();
+        boolean isNew = !approved.equals(Optional.of(id));
+        if (approved.isPresent() && isNew) {
+            changes.addAll(Change.between(before.settings(), connection.settings()));
+        }
+        return new Packed(id, file, connection, isNew);
+    }
+
+    /** A process that listens already would answer the peer in place of the new one. */
+    private Optional<LocalChaincode> startUnlessRunning(Packed packed, Deployment deployment, String mspId) {
+        String address = packed.connection().address();
+        if (!start.hasCommand()) {
+            return Optional.empty();
+        } else if (!LocalChaincode.isListening(address)) {
+            return Optional.of(start.start(packed.id(), mspId, packed.connection()));
+        } else if (packed.isNew()
+                || (deployment.committed().getSequence() > 0
+                        && !deployment
+                                .wanted()
+                                .getVersion()
+                                .equals(deployment.committed().getVersion()))) {
+            throw new CommandFailure("another process listens at " + address + "; stop it, or give another --address");
+        }
+        warn("the command was not started, since the chaincode listens at " + address
+                + " already. To run new code, stop that process and deploy again.");
+        return Optional.empty();
+    }
+
+    /** Returns the organisations whose approval is still missing. */
+    private List<String> deploy(LifecycleClient lifecycle, Deployment deployment, Packed packed) {
+        boolean installed = lifecycle.install(packed.id(), packed.file());
+        for (String other : others) {
+            try (Connection connection = node.open(other)) {
+                installed |= new LifecycleClient(connection, channel.name()).install(packed.id(), packed.file());
+            }
+        }
+        if (installed) {
+            done.add("installed");
+        }
+        if (deployment.approve(packed.id())) {
+            done.add("approved");
+        }
+        List<String> missing = deployment.isInForce() ? List.of() : deployment.commit();
+        if (!deployment.isInForce() && missing.isEmpty()) {
+            done.add("committed");
+        }
+        return missing;
+    }
+
+    /** Adds what was done to the JSON report, and returns it as text. */
+    private String outcome(Deployment deployment, Packed packed, List<String> missing) {
+        long sequence = deployment.wanted().getSequence();
+        json.put("channel", channel.name())
                 .put("chaincode", definition.name())
                 .put("sequence", sequence)
-                .put("package_id", id.text());
+                .put("package_id", packed.id());
         done.forEach(json.putArray("done")::add);
         missing.forEach(json.putArray("waiting_for")::add);
-        String waiting = missing.isEmpty()
-                ? ""
-                : "\nit takes effect when more organisations have approved. The administrators of "
-                        + String.join(", ", missing) + " run:\n  grapevine chaincode deploy -c " + channel.name() + " "
-                        + definition.text() + " --address HOST:PORT";
-        node.print(
-                json,
-                "chaincode " + definition.name() + " at sequence " + sequence + " in " + channel.name() + ": "
-                        + (done.isEmpty() ? "nothing was left to do" : String.join(", ", done)) + waiting
-                        + "\nstart the chaincode with the package id " + id);
+        StringBuilder text = new StringBuilder("chaincode " + definition.name() + " at sequence " + sequence + " in "
+                + channel.name() + ": " + (done.isEmpty() ? "nothing was left to do" : String.join(", ", done)));
+        ArrayNode changed = json.putArray("changes");
+        for (Change change : changes) {
+            changed.addObject()
+                    .put("setting", change.setting())
+                    .put("from", change.from())
+                    .put("to", change.to());
+            text.append("\n  ").append(change);
+        }
+        if (!missing.isEmpty()) {
+            text.append("\nit takes effect when more organisations have approved. The administrators of "
+                    + String.join(", ", missing) + " run:\n  grapevine chaincode deploy -c " + channel.name() + " "
+                    + definition.text(deployment.committed(), deployment.wanted()) + " --address HOST:PORT");
+        }
+        return text.toString();
+    }
+
+    /** Adds the state of the chaincode's process to the JSON report, and returns it as text. */
+    private String chaincode(Packed packed, Optional<LocalChaincode> local, boolean connected) {
+        StringBuilder text = new StringBuilder();
+        local.ifPresent(started -> {
+            json.put("pid", started.process().pid()).put("log", started.log().toString());
+            text.append("\nthe chaincode runs at " + packed.connection().address() + " as process "
+                    + started.process().pid() + " and writes to " + started.log());
+        });
+        if (connected) {
+            json.put("connected", true);
+            return text + "\nthe peer is connected to " + packed.id();
+        } else if (start.waits() && json.path("waiting_for").isEmpty()) {
+            warn(node.address() + " does not report whether it is connected to the chaincode");
+        }
+        return text
+                + (start.hasCommand() ? "\nits package id is " : "\nstart the chaincode with the package id ")
+                + packed.id();
     }
 }

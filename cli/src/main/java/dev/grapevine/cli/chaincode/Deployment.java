@@ -3,54 +3,128 @@ package dev.grapevine.cli.chaincode;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
-import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionsResult.ChaincodeDefinition;
 
 /** Approves a definition for one organisation and commits it, as far as that is still to be done and can be done. */
 final class Deployment {
     private static final String AGREEMENT = "/Channel/Application/LifecycleEndorsement";
 
     private final LifecycleClient lifecycle;
-    private final String own;
+    /** The committed definition. If there is none, it has the defaults and the sequence 0. */
+    private final ApproveChaincodeDefinitionForMyOrgArgs committed;
+    /** What the organisation has approved for the next sequence. */
+    private final Optional<ApproveChaincodeDefinitionForMyOrgArgs> pending;
+
     private final ApproveChaincodeDefinitionForMyOrgArgs wanted;
     private final boolean inForce;
 
-    /** @param definition without a sequence: it gets that of the committed definition if the two are equal, and else the next */
-    Deployment(LifecycleClient lifecycle, ApproveChaincodeDefinitionForMyOrgArgs.Builder definition) {
+    /**
+     * Applies the options to the committed definition. The result gets the next sequence if it differs. Before the first commit, a user who
+     * gives no option of the definition keeps what the organisation has approved.
+     */
+    Deployment(LifecycleClient lifecycle, DefinitionOptions options, Consumer<String> warnings) {
         this.lifecycle = lifecycle;
-        this.own = lifecycle.connection().mspId();
-        Optional<ChaincodeDefinition> committed = lifecycle.definition(definition.getName());
-        long sequence = committed.map(ChaincodeDefinition::getSequence).orElse(0L);
-        ChaincodeDefinition same = ChaincodeParameters.of(definition.build())
-                .fill(ChaincodeDefinition.newBuilder()
-                        .setName(definition.getName())
-                        .setSequence(sequence))
+        String name = options.name();
+        this.committed = lifecycle.committed(name).orElseGet(() -> defaults(name));
+        this.pending = lifecycle.approval(name, committed.getSequence() + 1);
+        boolean first = committed.getSequence() == 0;
+        ApproveChaincodeDefinitionForMyOrgArgs definition =
+                options.applyTo(first && options.isEmpty() ? pending.orElse(committed) : committed, warnings);
+        this.inForce = !first && ChaincodeParameters.of(definition).equals(ChaincodeParameters.of(committed));
+        this.wanted = definition.toBuilder()
+                .setSequence(committed.getSequence() + (inForce ? 0 : 1))
+                .clearSource()
                 .build();
-        this.inForce = committed
-                .filter(found -> same.equals(
-                        found.toBuilder().setCollections(found.getCollections()).build()))
-                .isPresent();
-        this.wanted = definition.setSequence(inForce ? sequence : sequence + 1).build();
     }
 
-    long sequence() {
-        return wanted.getSequence();
+    private static ApproveChaincodeDefinitionForMyOrgArgs defaults(String name) {
+        ApproveChaincodeDefinitionForMyOrgArgs.Builder definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
+                .setName(name)
+                .setVersion(DefinitionOptions.FIRST_VERSION);
+        return ChaincodeParameters.of(definition.build()).fill(definition).build();
     }
 
-    /** Approves the definition with its package; false if the organisation has done so before. */
-    boolean approve() {
-        boolean done = approvals().getOrDefault(own, false)
+    ApproveChaincodeDefinitionForMyOrgArgs committed() {
+        return committed;
+    }
+
+    /** The definition to approve, without its package. */
+    ApproveChaincodeDefinitionForMyOrgArgs wanted() {
+        return wanted;
+    }
+
+    /** Returns how the wanted definition differs from the committed one, or before the first commit from the approved one. */
+    List<Change> changes() {
+        return (committed.getSequence() == 0 ? pending : Optional.of(committed))
+                .map(before -> Change.between(before, wanted))
+                .orElse(List.of());
+    }
+
+    /** Returns the ID of the package that the organisation has approved so far. */
+    Optional<String> approvedPackage() {
+        return pending.filter(next -> !inForce)
+                .or(() -> committed.getSequence() == 0
+                        ? Optional.empty()
+                        : lifecycle.approval(wanted.getName(), committed.getSequence()))
+                .map(Deployment::packageId)
+                .filter(id -> !id.isEmpty());
+    }
+
+    private static String packageId(ApproveChaincodeDefinitionForMyOrgArgs approval) {
+        return approval.getSource().getLocalPackage().getPackageId();
+    }
+
+    /** Returns what the user may not expect of approving the wanted definition with a package. */
+    List<String> warnings(String packageId) {
+        List<String> warnings = new ArrayList<>(unknownOrganisations());
+        String approval = "your organisation's approval of sequence " + (committed.getSequence() + 1);
+        pending.filter(next -> committed.getSequence() > 0).ifPresent(next -> {
+            if (!inForce) {
+                Change.between(next, wanted)
+                        .forEach(change -> warnings.add("this replaces " + approval + "; " + change));
+            } else if (!packageId(next).equals(packageId)) {
+                warnings.add(approval + " is not committed yet and keeps its package " + packageId(next));
+            }
+        });
+        return warnings;
+    }
+
+    /** Only warns, since Fabric allows a policy to name an organisation that will join later. */
+    private List<String> unknownOrganisations() {
+        Set<String> named = Policies.mspIds(wanted);
+        if (inForce || named.isEmpty()) {
+            return List.of();
+        }
+        List<String> members = config().application().organisations().values().stream()
+                .map(organisation -> organisation.msp().id().name())
+                .toList();
+        return named.stream()
+                .filter(mspId -> !members.contains(mspId))
+                .map(mspId -> mspId + " is not an MSP ID of channel " + lifecycle.channel() + ", which has "
+                        + String.join(", ", members))
+                .toList();
+    }
+
+    /** Approves the definition with a package; false if the organisation has done so before. */
+    boolean approve(String packageId) {
+        boolean done = approvals().getOrDefault(lifecycle.connection().mspId(), false)
                 && lifecycle
-                        .approvedSource(wanted.getName(), sequence())
-                        .filter(wanted.getSource()::equals)
+                        .approval(wanted.getName(), wanted.getSequence())
+                        .filter(approval -> packageId(approval).equals(packageId))
                         .isPresent();
-        return !done && lifecycle.approve(wanted);
+        ApproveChaincodeDefinitionForMyOrgArgs.Builder approval = wanted.toBuilder();
+        approval.getSourceBuilder().getLocalPackageBuilder().setPackageId(packageId);
+        return !done && lifecycle.approve(approval.build());
     }
 
     private Map<String, Boolean> approvals() {
@@ -89,10 +163,10 @@ final class Deployment {
                 .<Signatory>map(mspId -> principal -> principal.equals(SignaturePolicy.role(mspId, MSPRoleType.PEER))
                         || principal.equals(SignaturePolicy.role(mspId, MSPRoleType.MEMBER)))
                 .toList();
-        return new PeerClient(lifecycle.connection())
-                .config(lifecycle.channel())
-                .policy(AGREEMENT)
-                .evaluate(peers)
-                .isEmpty();
+        return config().policy(AGREEMENT).evaluate(peers).isEmpty();
+    }
+
+    private ChannelConfig config() {
+        return new PeerClient(lifecycle.connection()).config(lifecycle.channel());
     }
 }

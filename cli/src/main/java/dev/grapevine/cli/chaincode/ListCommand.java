@@ -33,6 +33,8 @@ final class ListCommand implements Runnable {
     private ChannelOption channel = new ChannelOption();
 
     private final List<String> lines = new ArrayList<>();
+    /** Is printed before the next entry, so that an empty section has no heading. */
+    private String heading = "";
 
     @Override
     public void run() {
@@ -44,7 +46,7 @@ final class ListCommand implements Runnable {
                     .map(ChannelStatusResponse::getChaincodesList);
             ObjectNode json = Json.object();
 
-            lines.add("committed in " + channel.name() + ":");
+            heading = "committed in " + channel.name() + ":";
             ArrayNode defined = json.putArray("defined");
             for (ChaincodeDefinition definition : committed.values()) {
                 ObjectNode entry =
@@ -57,7 +59,7 @@ final class ListCommand implements Runnable {
                                 .findFirst()));
             }
 
-            lines.add("approved by " + connection.mspId() + " and not yet committed:");
+            heading = "approved by " + connection.mspId() + " and not yet committed:";
             ArrayNode pending = json.putArray("approved");
             for (ApprovedChaincodeDefinition approval : lifecycle.approved()) {
                 if (approval.getSequence()
@@ -68,16 +70,28 @@ final class ListCommand implements Runnable {
                 }
             }
 
-            lines.add("installed on " + node.address() + ":");
+            heading = "installed on " + node.address() + ":";
             List<String> installed = lifecycle.installed();
             installed.forEach(json.putArray("installed")::add);
-            installed.forEach(id -> lines.add("  " + id));
-            node.print(json, String.join(System.lineSeparator(), lines));
+            installed.forEach(id -> addEntry(id));
+            node.print(
+                    json,
+                    lines.isEmpty()
+                            ? "no chaincode is committed, approved or installed"
+                            : String.join(System.lineSeparator(), lines));
         });
     }
 
+    private void addEntry(String text) {
+        if (!heading.isEmpty()) {
+            lines.add(heading);
+            heading = "";
+        }
+        lines.add("  " + text);
+    }
+
     private ObjectNode describe(ArrayNode all, String name, String version, long sequence) {
-        lines.add("  " + name + ", version " + version + ", sequence " + sequence);
+        addEntry(name + ", version " + version + ", sequence " + sequence);
         return all.addObject().put("name", name).put("version", version).put("sequence", sequence);
     }
 

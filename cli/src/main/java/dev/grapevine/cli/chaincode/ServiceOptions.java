@@ -1,26 +1,24 @@
 package dev.grapevine.cli.chaincode;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Input;
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How the peers of one organisation reach a chaincode. */
+/** How the peers of one organisation reach a chaincode. An option that is left out keeps its value. */
 final class ServiceOptions {
     @Option(
             names = "--address",
-            required = true,
             paramLabel = "HOST:PORT",
-            description = "Where the peer reaches the chaincode.")
-    private String address = "";
+            description = "Where the peer reaches the chaincode. The first deployment needs this or a COMMAND.")
+    private @Nullable String address;
 
     @Option(
             names = "--chaincode-ca",
             paramLabel = "FILE",
-            description = "The authority of the chaincode's TLS certificate; without it the stream is not encrypted.")
+            description = "The CA of the chaincode's TLS certificate; at first the stream is not encrypted.")
     private @Nullable Path roots;
 
     @Option(
@@ -35,22 +33,36 @@ final class ServiceOptions {
             description = "The key of that certificate; it becomes part of the package.")
     private @Nullable Path key;
 
-    /** The file {@code connection.json}. */
-    String connection() {
-        if ((certificate == null) != (key == null) || (certificate != null && roots == null)) {
+    @Option(names = "--no-chaincode-tls", description = "Drop the TLS settings of earlier deployments.")
+    private boolean noTls;
+
+    boolean isEmpty() {
+        return address == null && roots == null && certificate == null && key == null && !noTls;
+    }
+
+    /** Returns a connection with the given options in place of its values. */
+    ServiceConnection applyTo(ServiceConnection base) {
+        ServiceConnection kept = noTls ? base.withoutTls() : base;
+        if ((certificate == null) != (key == null)
+                || (certificate != null && roots == null && kept.roots().isEmpty())) {
             throw new WrongUsage(
                     "--chaincode-client-cert and --chaincode-client-key go together, and with --chaincode-ca");
         }
-        ObjectNode json =
-                Json.object().put("address", address).put("dial_timeout", "10s").put("tls_required", roots != null);
-        if (roots != null) {
-            json.put("root_cert", Input.read(roots).toStringUtf8());
+        return new ServiceConnection(
+                address == null ? kept.address() : address,
+                kept.dialTimeout(),
+                pem(roots).orElse(kept.roots()),
+                pem(certificate).orElse(kept.certificate()),
+                pem(key).orElse(kept.key()),
+                kept.domain());
+    }
+
+    private static Optional<String> pem(@Nullable Path file) {
+        Optional<String> text =
+                Optional.ofNullable(file).map(given -> Input.read(given).toStringUtf8());
+        if (text.filter(contents -> !contents.contains("-----BEGIN ")).isPresent()) {
+            throw new WrongUsage(file + " holds no PEM");
         }
-        if (certificate != null && key != null) {
-            json.put("client_auth_required", true)
-                    .put("client_cert", Input.read(certificate).toStringUtf8())
-                    .put("client_key", Input.read(key).toStringUtf8());
-        }
-        return Json.line(json);
+        return text;
     }
 }

@@ -4,9 +4,13 @@ import dev.grapevine.crypto.msp.Msp;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
@@ -14,6 +18,12 @@ import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 final class CallFailure {
     /** gRPC's words for a connection that ended before anything came. */
     private static final String CLOSED = "Network closed";
+
+    /** What peers and gateways put before a cause. */
+    private static final Pattern WRAPPERS =
+            Pattern.compile("^(?:(?:error in simulation|failed to execute transaction \\w+"
+                    + "|could not launch chaincode \\S+|connection to \\S+ failed|error sending|transaction returned with failure"
+                    + "|failed to invoke backing implementation of '\\w+'): |chaincode response 500, )*+(?=.)");
 
     private static final List<Reason> REASONS = List.of(
             new Reason("Connection refused", "nobody listens at %s; check %3$s"),
@@ -75,17 +85,36 @@ final class CallFailure {
                 .orElseGet(() -> address + " cannot be reached: " + causes.get(causes.size() - 1));
     }
 
-    /** The answers of the nodes that a gateway has asked, a line each. */
-    static String details(StatusRuntimeException refusal) {
+    /**
+     * Explains the refusal of a gateway that has asked other nodes. Their cause comes first, without the texts in which Fabric wraps it.
+     *
+     * @return empty if the refusal has no such details
+     */
+    static Optional<String> ofGateway(String address, StatusRuntimeException refusal) {
         com.google.rpc.Status status = StatusProto.fromThrowable(refusal);
-        return status == null
-                ? ""
+        List<ErrorDetail> details = status == null
+                ? List.of()
                 : status.getDetailsList().stream()
                         .filter(detail -> detail.is(ErrorDetail.class))
                         .map(detail -> PeerClient.parse(detail.getValue(), ErrorDetail.parser()))
-                        .map(detail -> System.lineSeparator() + "  " + detail.getAddress() + " of " + detail.getMspId()
-                                + ": " + detail.getMessage())
-                        .collect(Collectors.joining());
+                        .toList();
+        if (details.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, List<String>> nodesByCause = new LinkedHashMap<>();
+        for (ErrorDetail detail : details) {
+            nodesByCause
+                    .computeIfAbsent(WRAPPERS.matcher(detail.getMessage()).replaceFirst(""), cause -> new ArrayList<>())
+                    .add(detail.getAddress() + " of " + detail.getMspId());
+        }
+        String said = Objects.requireNonNullElse(refusal.getStatus().getDescription(), "");
+        boolean repeats = details.stream().anyMatch(detail -> said.contains(detail.getMessage()));
+        StringBuilder text = new StringBuilder();
+        nodesByCause.forEach(
+                (cause, nodes) -> text.append(cause + "\n  reported by " + String.join(", ", nodes) + "\n"));
+        return Optional.of(
+                text + "  " + address + " answered " + refusal.getStatus().getCode()
+                        + (repeats ? "" : ": " + said.replace(", see attached details for more info", "")));
     }
 
     private static Reason last(TlsFiles files) {

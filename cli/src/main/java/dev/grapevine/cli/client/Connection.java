@@ -135,7 +135,8 @@ public final class Connection implements AutoCloseable {
         try {
             return call.get();
         } catch (StatusRuntimeException e) {
-            throw new CommandFailure(explain(e.getStatus(), "--peer (or CORE_PEER_ADDRESS)") + CallFailure.details(e));
+            throw new CommandFailure(CallFailure.ofGateway(address, e)
+                    .orElseGet(() -> explain(e.getStatus(), "--peer (or CORE_PEER_ADDRESS)")));
         }
     }
 

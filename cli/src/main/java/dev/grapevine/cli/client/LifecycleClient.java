@@ -1,6 +1,7 @@
 package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.cli.CommandFailure;
 import java.util.List;
@@ -11,10 +12,11 @@ import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
-import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeSource;
 import org.hyperledger.fabric.protos.peer.lifecycle.CheckCommitReadinessArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.CheckCommitReadinessResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.CommitChaincodeDefinitionArgs;
+import org.hyperledger.fabric.protos.peer.lifecycle.GetInstalledChaincodePackageArgs;
+import org.hyperledger.fabric.protos.peer.lifecycle.GetInstalledChaincodePackageResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.InstallChaincodeArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionResult;
@@ -76,9 +78,33 @@ public record LifecycleClient(Connection connection, String channel) {
         return byName;
     }
 
-    /** The definition in force of one chaincode. */
-    public Optional<QueryChaincodeDefinitionsResult.ChaincodeDefinition> definition(String name) {
-        return Optional.ofNullable(definitions().get(name));
+    /** Returns an installed package; empty if the peer does not have it. */
+    public Optional<ByteString> installedPackage(String id) {
+        if (!installed().contains(id)) {
+            return Optional.empty();
+        }
+        ByteString answer = ask(
+                "",
+                "GetInstalledChaincodePackage",
+                GetInstalledChaincodePackageArgs.newBuilder().setPackageId(id).build());
+        return Optional.of(PeerClient.parse(answer, GetInstalledChaincodePackageResult.parser())
+                .getChaincodeInstallPackage());
+    }
+
+    /** Returns the committed definition of a chaincode, in the form in which it is approved. */
+    public Optional<ApproveChaincodeDefinitionForMyOrgArgs> committed(String name) {
+        return Optional.ofNullable(definitions().get(name)).map(definition -> asApproval(name, definition));
+    }
+
+    /** Fabric's messages for a definition have fields of equal names and different numbers. */
+    private static ApproveChaincodeDefinitionForMyOrgArgs asApproval(String name, Message definition) {
+        ApproveChaincodeDefinitionForMyOrgArgs.Builder approval =
+                ApproveChaincodeDefinitionForMyOrgArgs.newBuilder().setName(name);
+        definition
+                .getAllFields()
+                .forEach((field, value) ->
+                        approval.setField(approval.getDescriptorForType().findFieldByName(field.getName()), value));
+        return approval.build();
     }
 
     /** Which organisations have approved a definition, which is to be the next. */
@@ -110,16 +136,16 @@ public record LifecycleClient(Connection connection, String channel) {
                 .getApprovalsMap());
     }
 
-    /** The package that the caller's organisation has approved for a sequence; empty if the peer has not the private data to tell. */
-    public Optional<ChaincodeSource> approvedSource(String name, long sequence) {
+    /** Returns what the caller's organisation has approved for a sequence; empty if the peer has no such private data. */
+    public Optional<ApproveChaincodeDefinitionForMyOrgArgs> approval(String name, long sequence) {
         return ifAnswered(
                         "QueryApprovedChaincodeDefinition",
                         QueryApprovedChaincodeDefinitionArgs.newBuilder()
                                 .setName(name)
                                 .setSequence(sequence)
                                 .build())
-                .map(answer -> PeerClient.parse(answer, QueryApprovedChaincodeDefinitionResult.parser())
-                        .getSource());
+                .map(answer ->
+                        asApproval(name, PeerClient.parse(answer, QueryApprovedChaincodeDefinitionResult.parser())));
     }
 
     /** All that the caller's organisation has approved; none from a Go peer of v2, which lacks this function. */

@@ -138,7 +138,9 @@ class ChaincodeOnPeersTest {
         assertThat(done(org2.deploy("steps", port, EITHER))).containsExactly("installed", "approved", "committed");
         eventually(() -> assertThat(org2.announcedBy(org1)).contains("steps:1"));
         assertThat(done(org1.deploy("steps", port, EITHER))).isEmpty();
-        assertThat(org1.deploy("steps", port).path("sequence").asInt())
+        assertThat(org1.deploy("steps", port, "--policy=/Channel/Application/Endorsement")
+                        .path("sequence")
+                        .asInt())
                 .as("another policy")
                 .isEqualTo(2);
     }
@@ -291,8 +293,7 @@ class ChaincodeOnPeersTest {
         }
         assertThat(refusal(lost)).startsWith("chaincode frail has gone").endsWith("chaincode stream terminated");
         assertThat(fail(org1.run("query", "-n", "frail", "get", "key")))
-                .contains(
-                        org1.address + " of Org1MSP: ", "no chaincode answers at localhost:" + port, "start it there");
+                .contains(org1.address + " of Org1MSP", "no chaincode answers at localhost:" + port, "start it there");
 
         try (ScriptedChaincode again = new ScriptedChaincode(id, port)) {
             succeed(org1.run("query", "-n", "frail", "get", "key"));
@@ -343,7 +344,7 @@ class ChaincodeOnPeersTest {
         assertThat(callSecure(server, "--chaincode-ca=" + foreign.resolve("ca.crt"))
                         .getMessage())
                 .contains("TLS with localhost:" + port + " fails");
-        assertThat(callSecure(server).getMessage())
+        assertThat(callSecure(server, "--no-chaincode-tls").getMessage())
                 .contains("no chaincode answers at localhost:" + port + " without TLS");
         Path user = network.material.user("User1").resolve("tls");
         TlsServerCredentials.Builder nameless = TlsServerCredentials.newBuilder()

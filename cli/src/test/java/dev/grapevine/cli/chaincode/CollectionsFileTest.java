@@ -1,0 +1,76 @@
+package dev.grapevine.cli.chaincode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.grapevine.cli.CommandFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CollectionsFileTest {
+    @TempDir
+    Path directory;
+
+    private final List<String> warnings = new ArrayList<>();
+
+    private StaticCollectionConfig read(String settings) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("collections.json"),
+                "\ufeff[{\"name\": \"prices\", \"policy\": \"OR('Org1MSP.member')\",\r\n" + settings + "}]\r\n");
+        return new CollectionsFile(file, warnings::add).read().getConfig(0).getStaticCollectionConfig();
+    }
+
+    @Test
+    void keysMayBeSpeltAsInGosStructs() throws IOException {
+        StaticCollectionConfig collection = read("""
+                "RequiredPeerCount": 1, "MaxPeerCount": 3, "BlockToLive": 18446744073709551615, "MemberOnlyRead": true,
+                "MEMBERONLYWRITE": true, "EndorsementPolicy": {"SignaturePolicy": "AND('A.peer', 'B.peer')"}""");
+
+        assertThat(collection.getRequiredPeerCount()).isEqualTo(1);
+        assertThat(collection.getMaximumPeerCount()).isEqualTo(3);
+        assertThat(collection.getBlockToLive()).isEqualTo(-1);
+        assertThat(collection.getMemberOnlyRead()).isTrue();
+        assertThat(collection.getMemberOnlyWrite()).isTrue();
+        assertThat(Policies.text(collection.getEndorsementPolicy())).isEqualTo("AND('A.peer', 'B.peer')");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void anUnknownKeyIsIgnoredAsInFabricButWithAWarning() throws IOException {
+        StaticCollectionConfig collection = read("\"maximumPeerCount\": 3, \"endorsementPolicy\": {}");
+
+        assertThat(collection.getMaximumPeerCount()).isEqualTo(1);
+        assertThat(collection.hasEndorsementPolicy()).isFalse();
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("line 2, column 21: \"maximumPeerCount\" is not a known key");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    "memberOnlyRead": "yes" | "memberOnlyRead" must be true or false, not the string "yes"
+    "blockToLive": "100" | "blockToLive" must be a number
+    "blockToLive": -1 | "blockToLive" must be an integer from 0 to
+    "maxPeerCount": 2.5 | "maxPeerCount" must be an integer
+    "endorsementPolicy": "OR('A.peer')" | "endorsementPolicy" must be an object
+    "endorsementPolicy": {"signaturePolicy": "OR(A)"} | "signaturePolicy" is invalid: the policy OR(A) lacks
+    "endorsementPolicy": {"signaturePolicy": "OR('A.peer')", "channelConfigPolicy": "/Channel"} | keep one
+    "name": "" | "name" is missing or empty
+    "maxPeerCount": 2, | JSON allows no comma before '}'
+    """)
+    void aMistakeIsRefusedWithFileAndPosition(String settings, String error) {
+        assertThatThrownBy(() -> read(settings))
+                .isInstanceOf(CommandFailure.class)
+                .hasMessageContaining("collections.json, line 2, column ")
+                .hasMessageContaining(error);
+    }
+}
