@@ -2,7 +2,6 @@ package dev.grapevine.chaincode;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.conversation.Invocation;
@@ -18,12 +17,15 @@ import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
+import dev.grapevine.chaincode.endorse.InvokableChaincodes;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
+import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
+import dev.grapevine.chaincode.proposal.JoinedChannels;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignedData;
@@ -37,6 +39,7 @@ import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Sha256;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -93,14 +96,14 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     /** @param bytes that all chaincodes together can make the peer hold */
     public OfflineEndorser(long bytes) {
         memory = new FairLimit(bytes, 1);
+        JoinedChannels channels = JoinedChannels.of(List.of(this));
         endorser = new Endorser(new EndorserPorts(
-                OWN,
-                name -> name.equals(CHANNEL) ? Optional.of(this) : Optional.empty(),
+                channels,
                 this,
-                this,
+                new InvokableChaincodes(OWN, channels, this),
                 id -> streams.get(id).ready(),
-                new LifecycleChaincode(OWN, Protocol.V3, this, TemplateValues.NONE, Map::of, this),
-                call -> Optional.empty(),
+                lifecycle(this),
+                EndorserPorts.SystemChaincodes.NONE,
                 new Invocation.Limits(100_000, new OwnCollection(OWN, 0, 0)),
                 over -> {
                     deadlines.add(over);
@@ -108,6 +111,12 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                 },
                 () -> tasks::add,
                 new EndorserMetrics(Meters.NONE)));
+    }
+
+    public LifecycleChaincode lifecycle(Access access) {
+        Installer installer =
+                new Installer(this, source -> CompletableFuture.completedFuture(null), Duration.ofMinutes(1));
+        return new LifecycleChaincode(OWN, Protocol.V3, installer, Map::of, access);
     }
 
     /** Commits a definition that nobody has approved. */

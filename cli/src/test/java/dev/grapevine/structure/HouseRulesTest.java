@@ -57,7 +57,7 @@ class HouseRulesTest {
             entry("election", List.of("proto")),
             entry("state", List.of("proto", "crypto")),
             entry("ledger", List.of("proto", "crypto", "state")),
-            entry("chaincode", List.of("proto", "crypto", "ledger")),
+            entry("chaincode", List.of("proto", "crypto", "comm", "ledger")),
             entry("node", List.of("proto", "crypto", "data", "comm", "discovery", "gossip")),
             entry("cluster", List.of("proto", "crypto", "data", "comm", "discovery", "gossip", "node")),
             entry(

@@ -231,7 +231,7 @@ public final class GossipPeer extends GossipMember {
                 () -> runtime.ask(parts -> NetworkView.of(parts.member())),
                 channel -> parts().channels().open().find(channel).map(ServedChannel::readable),
                 () -> health().thenCombine(
-                                runtime.onServices(() -> parts().chaincodes().faults()),
+                                runtime.onServices(() -> parts().chaincodeFaults()),
                                 (own, chaincodes) -> Stream.concat(own.stream(), chaincodes.stream())
                                         .toList()));
     }

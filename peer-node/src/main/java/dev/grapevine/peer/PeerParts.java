@@ -2,6 +2,7 @@ package dev.grapevine.peer;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
+import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
@@ -22,7 +23,6 @@ import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.services.ChannelAccess;
-import dev.grapevine.services.endorser.HostedChaincodes;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Clock;
@@ -117,8 +117,18 @@ final class PeerParts implements NodeParts {
         return node;
     }
 
-    HostedChaincodes chaincodes() {
-        return chaincodes;
+    /** The chaincodes that do not run as they should. They are no part of the peer's health: restarting the peer would not help. */
+    List<FailedCheck> chaincodeFaults() {
+        return channels.open().names().stream()
+                .flatMap(channel -> chaincodes.statuses(channel).stream()
+                        .filter(status ->
+                                !status.getConnected() || !status.getFault().isEmpty())
+                        .map(status -> new FailedCheck(
+                                "chaincode " + status.getName(),
+                                "in channel " + channel + ": " + status.getPhase()
+                                        + (status.getFault().isEmpty() ? "" : ": " + status.getFault()),
+                                "Its package id is " + status.getPackageId() + ".")))
+                .toList();
     }
 
     NodeChannels channels() {

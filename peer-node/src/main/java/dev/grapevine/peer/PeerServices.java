@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
+import dev.grapevine.chaincode.hosting.ChaincodeHost;
+import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.cluster.Roster;
 import dev.grapevine.cluster.admin.AdminGate;
 import dev.grapevine.cluster.admin.MemberAdmin;
@@ -31,10 +33,8 @@ import dev.grapevine.services.deliver.BlockEventService;
 import dev.grapevine.services.deliver.DeliverService;
 import dev.grapevine.services.deliver.PrivateDataResponses;
 import dev.grapevine.services.discovery.DiscoveryService;
-import dev.grapevine.services.endorser.ChaincodeHost;
 import dev.grapevine.services.endorser.EndorserService;
 import dev.grapevine.services.endorser.EndorserSettings;
-import dev.grapevine.services.endorser.HostedChaincodes;
 import dev.grapevine.services.gateway.Connections;
 import dev.grapevine.services.gateway.GatewayPorts;
 import dev.grapevine.services.gateway.GatewayService;
@@ -67,13 +67,13 @@ record PeerServices(
         SigningIdentity self = options.node().identity();
         ChaincodeHost host = new ChaincodeHost(
                 self,
-                options.node().storage().resolve("lifecycle").resolve("chaincodes"),
+                options.node().storage(),
                 new Invocation.Limits(
                         settings.queryResults(),
                         new OwnCollection(self.mspId().name(), settings.requiredCopies(), settings.copies())),
-                settings.executeTimeout(),
-                settings.startTimeout(),
-                resources,
+                new ChaincodeHost.Timeouts(settings.executeTimeout(), settings.startTimeout(), settings.startTimeout()),
+                new ChaincodeHost.Threads(
+                        runtime.loop(), resources.services(), resources.control(), resources.network()),
                 meters,
                 metrics,
                 new EndorsedPrivateData(node, runtime.loop())::secure,
@@ -81,7 +81,10 @@ record PeerServices(
                         .execute(() -> node.channel(channel).ifPresent(joined -> joined.updateChaincodes(here))));
         HostedChaincodes chaincodes = new HostedChaincodes(host, administration.open(), access);
         runtime.atEnd(chaincodes::close);
-        administration.whenOpened(chaincodes::opened);
+        administration.whenOpened(channel -> {
+            Runnable unused = channel.ledger().onValidated(chaincodes::validated);
+            chaincodes.review();
+        });
         return chaincodes;
     }
 

@@ -98,6 +98,16 @@ public final class ServedChannel implements EndorsingChannel {
     }
 
     @Override
+    public Object revision() {
+        return state().revision();
+    }
+
+    @Override
+    public String name() {
+        return id().name();
+    }
+
+    @Override
     public boolean hasTransaction(ByteString id) {
         return state().hasTransaction(id);
     }

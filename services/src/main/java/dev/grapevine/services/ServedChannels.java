@@ -1,5 +1,6 @@
 package dev.grapevine.services;
 
+import dev.grapevine.chaincode.proposal.JoinedChannels;
 import dev.grapevine.proto.ChannelId;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -14,7 +15,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /** The channels that this node has open, and why it has not opened others that it is in. Safe from any thread. */
-public final class ServedChannels {
+public final class ServedChannels implements JoinedChannels {
     private final Path storage;
     private final Map<ChannelId, ServedChannel> open = new ConcurrentSkipListMap<>();
     private final Map<ChannelId, String> unopened = new ConcurrentSkipListMap<>();
@@ -44,6 +45,7 @@ public final class ServedChannels {
         return List.copyOf(open.keySet());
     }
 
+    @Override
     public Collection<ServedChannel> all() {
         return List.copyOf(open.values());
     }
@@ -53,6 +55,7 @@ public final class ServedChannels {
         return new TreeMap<>(unopened);
     }
 
+    @Override
     public Optional<ServedChannel> find(ChannelId channel) {
         return Optional.ofNullable(open.get(channel));
     }
@@ -62,6 +65,7 @@ public final class ServedChannels {
      *
      * @throws StatusRuntimeException if this node is in the channel and cannot open it: "no such channel" would look final to clients
      */
+    @Override
     public Optional<ServedChannel> find(String name) {
         if (!ChannelId.isLegal(name)) {
             return Optional.empty();

@@ -4,11 +4,14 @@ import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.launch.Instance;
+import dev.grapevine.chaincode.launch.LaunchException;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -20,7 +23,11 @@ import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 
 /** The gRPC call that carries the stream to one chaincode service. Messages wait here, within a limit, while the chaincode does not read. */
-final class ServiceCall extends ClientCall.Listener<ChaincodeMessage> implements ChaincodeStream.Wire {
+final class ServiceCall extends ClientCall.Listener<ChaincodeMessage> implements ChaincodeStream.Wire, Instance {
+    private static final MethodDescriptor<ChaincodeMessage, ChaincodeMessage> CONNECT =
+            ChaincodeMessages.bounded(ChaincodeGrpc.getConnectMethod());
+
+    private final PackageId id;
     private final ManagedChannel channel;
     private final ServiceAddress address;
     private final FairLimit memory;
@@ -35,15 +42,16 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage> implements
      * @param channel closed with the call
      */
     ServiceCall(ManagedChannel channel, ServiceAddress address, PackageId id, StreamSettings settings) {
+        this.id = id;
         this.channel = channel;
         this.address = address;
         this.memory = settings.memory();
         this.stream = new ChaincodeStream(id, settings, this);
-        this.call = channel.newCall(ChaincodeGrpc.getConnectMethod(), CallOptions.DEFAULT);
+        this.call = channel.newCall(CONNECT, CallOptions.DEFAULT);
     }
 
     /** Calls the service. */
-    ChaincodeStream begin() {
+    Instance begin() {
         synchronized (this) {
             call.start(this, new Metadata());
         }
@@ -55,7 +63,22 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage> implements
                         stream.end(unreachable("no connection within dial_timeout"));
                     }
                 });
-        return stream;
+        return this;
+    }
+
+    static LaunchException failure(PackageId id, Throwable cause) {
+        return LaunchException.of("connection to " + id + " failed", cause);
+    }
+
+    @Override
+    public CompletableFuture<ChaincodeStream> ready() {
+        return stream.ready().exceptionallyCompose(cause -> CompletableFuture.failedFuture(failure(id, cause)));
+    }
+
+    @Override
+    public CompletableFuture<Void> stop(String reason) {
+        stream.end(reason);
+        return CompletableFuture.completedFuture(null);
     }
 
     @Override

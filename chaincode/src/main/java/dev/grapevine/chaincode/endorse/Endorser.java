@@ -21,11 +21,9 @@ public final class Endorser {
     private static final String EXPIRED = "expired-certificate";
 
     private final EndorserPorts ports;
-    private final KnownChaincodes chaincodes;
 
     public Endorser(EndorserPorts ports) {
         this.ports = ports;
-        this.chaincodes = new KnownChaincodes(ports.mspId(), ports.packages());
     }
 
     /**
@@ -34,21 +32,21 @@ public final class Endorser {
      * @return fails with a {@link ProposalException} if the call itself is to fail
      */
     public CompletableFuture<Answer> process(UnpackedProposal call, Purpose purpose) {
-        Executor lane = ports.lanes().get();
+        Executor lane = ports.lanes().newLane();
         return CompletableFuture.completedFuture(call)
                 .thenComposeAsync(proposal -> begin(proposal, purpose, lane), lane);
     }
 
     private CompletableFuture<Answer> begin(UnpackedProposal call, Purpose purpose, Executor lane) {
         Optional<? extends EndorsingChannel> channel =
-                call.channel().isEmpty() ? Optional.empty() : ports.channels().apply(call.channel());
+                call.channel().isEmpty() ? Optional.empty() : ports.channels().find(call.channel());
         if (channel.isEmpty() && !call.channel().isEmpty()) {
             return refusal("channel '" + call.channel() + "' not found");
         }
         requireValid(call);
         try {
             channel.ifPresent(joined -> requireNew(call, joined));
-            Optional<Response> other = ports.others().apply(call);
+            Optional<Response> other = ports.others().answer(call);
             if (other.isPresent()) {
                 return CompletableFuture.completedFuture(AnswerBuilder.ofSystemChaincode(call, other.get()));
             }
@@ -105,7 +103,7 @@ public final class Endorser {
     private CompletableFuture<Answer> simulate(
             UnpackedProposal call, Purpose purpose, @Nullable EndorsingChannel channel, Executor lane) {
         @Nullable Simulator simulator = channel == null ? null : new Simulator(channel.moment(), call.transactionId());
-        Execution execution = new Execution(call, ports, chaincodes, lane);
+        Execution execution = new Execution(call, ports, lane);
         return CompletableFuture.completedFuture(execution)
                 .thenCompose(begun -> execute(begun, call, purpose, channel, simulator))
                 .whenComplete((answer, failure) -> {

@@ -40,17 +40,15 @@ final class Execution implements AutoCloseable {
 
     private final UnpackedProposal proposal;
     private final EndorserPorts ports;
-    private final KnownChaincodes chaincodes;
     private final Executor lane;
     private final Map<ChaincodeStream, MemoryAccount> accounts = new HashMap<>();
     private final Set<Conversation> running = new HashSet<>();
     private @Nullable InvokableChaincode proposed;
     private boolean closed;
 
-    Execution(UnpackedProposal proposal, EndorserPorts ports, KnownChaincodes chaincodes, Executor lane) {
+    Execution(UnpackedProposal proposal, EndorserPorts ports, Executor lane) {
         this.proposal = proposal;
         this.ports = ports;
-        this.chaincodes = chaincodes;
         this.lane = lane;
     }
 
@@ -66,7 +64,7 @@ final class Execution implements AutoCloseable {
         if (channel == null || simulator == null) {
             throw new EndorsementException("could not get channel config for channel ''");
         }
-        proposed = chaincodes.find(proposal.chaincode(), channel, simulator);
+        proposed = ports.chaincodes().find(proposal.chaincode(), channel, simulator);
         return Optional.of(proposed);
     }
 
@@ -80,8 +78,10 @@ final class Execution implements AutoCloseable {
         try {
             if (name.equals(DefinitionKeys.LIFECYCLE)) {
                 @Nullable ChannelConfig config = channel == null ? null : channel.config();
-                return completed(
-                        proposal.channel(), ports.lifecycle().call(proposal, input.getArgsList(), config, simulator));
+                return ports.lifecycle()
+                        .call(proposal, input.getArgsList(), config, simulator)
+                        .whenCompleteAsync((response, failure) -> {}, lane)
+                        .thenCompose(response -> completed(proposal.channel(), response));
             }
             if (channel == null || simulator == null) {
                 throw new EndorsementException("no channel is named");
@@ -97,7 +97,9 @@ final class Execution implements AutoCloseable {
         InvokableChaincode chaincode;
         try {
             // The proposed chaincode is the first to run, and has just been looked up.
-            chaincode = proposed != null && accounts.isEmpty() ? proposed : chaincodes.find(name, channel, simulator);
+            chaincode = proposed != null && accounts.isEmpty()
+                    ? proposed
+                    : ports.chaincodes().find(name, channel, simulator);
         } catch (EndorsementException e) {
             throw new EndorsementException("invalid invocation: [channel " + channel.name()
                     + "] failed to get chaincode container info for " + name + ": " + e.text());
@@ -105,7 +107,7 @@ final class Execution implements AutoCloseable {
         initialise(chaincode, input.getIsInit(), simulator);
         // A failure, too, is handled on the lane, since the end of the proposal closes the simulator.
         return ports.streams()
-                .apply(chaincode.packageId())
+                .open(chaincode.packageId())
                 .handleAsync(this::connected, lane)
                 .thenCompose(stream -> {
                     MemoryAccount memory = accounts.computeIfAbsent(stream, ChaincodeStream::newAccount);
@@ -208,7 +210,7 @@ final class Execution implements AutoCloseable {
     }
 
     private EndorsingChannel find(CalledName called) {
-        Optional<? extends EndorsingChannel> channel = ports.channels().apply(called.channel());
+        Optional<? extends EndorsingChannel> channel = ports.channels().find(called.channel());
         if (channel.isPresent()) {
             return channel.get();
         }

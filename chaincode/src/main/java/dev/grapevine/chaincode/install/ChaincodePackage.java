@@ -1,53 +1,75 @@
 package dev.grapevine.chaincode.install;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.json.GoJson;
+import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
  * A chaincode package, as an administrator installs it.
  *
- * @param label chosen by the maker of the package
  * @param type of the chaincode inside, in lower case
+ * @param metadata the file {@code metadata.json}
  * @param code the file {@code code.tar.gz}
  * @param file the whole package; its hash is in the id
  */
-public record ChaincodePackage(String label, String type, ByteString code, ByteString file) {
+public record ChaincodePackage(PackageId id, String type, ByteString metadata, ByteString code, ByteString file) {
     /** The type of chaincodes that run by themselves and are called over the network. */
     public static final String SERVICE = "ccaas";
 
-    private static final String METADATA = "metadata.json";
+    /** The type that Fabric's manual gives to services, for use with the sample builder on the same page. */
+    public static final String EXTERNAL = "external";
+
+    public static final String METADATA = "metadata.json";
+
     private static final String CODE = "code.tar.gz";
+    private static final String DATABASE = "statedb/";
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.+-]*");
-    private static final JsonFactory JSON = new JsonFactory();
 
     /**
-     * Reads a package.
+     * Reads a package that is to be installed.
      *
      * @throws EndorsementException if the file is no package, with Fabric's text
      */
     public static ChaincodePackage read(ByteString file) {
         try {
             Map<String, ByteString> files = Archive.ofPackage(file, Set.of(METADATA, CODE));
-            Metadata metadata = Metadata.read(part(files, METADATA));
-            if (!LABEL.matcher(metadata.label()).matches()) {
-                throw new IOException("invalid label '" + metadata.label()
+            ByteString metadata = part(files, METADATA);
+            // Go refuses a path that is no string, although only its Docker build reads the path.
+            field(metadata, "path");
+            String label = field(metadata, "label");
+            if (!LABEL.matcher(label).matches()) {
+                throw new IOException("invalid label '" + label
                         + "'. Label must be non-empty, can only consist of alphanumerics, symbols from '.+-_', and can"
                         + " only begin with alphanumerics");
             }
-            return new ChaincodePackage(
-                    metadata.label(), metadata.type().toLowerCase(Locale.ROOT), part(files, CODE), file);
+            return new ChaincodePackage(PackageId.of(label, file), type(metadata), metadata, part(files, CODE), file);
         } catch (IOException e) {
             throw new EndorsementException("could not parse as a chaincode install package: " + e.getMessage());
         }
+    }
+
+    /** Reads a package that this peer, an earlier release or a Go peer has installed. */
+    public static ChaincodePackage installed(PackageId id, ByteString file) throws IOException {
+        Map<String, ByteString> files = Archive.ofPackage(file, Set.of(METADATA, CODE));
+        ByteString metadata = part(files, METADATA);
+        String type;
+        try {
+            type = type(metadata);
+        } catch (JsonException lax) {
+            // Only earlier releases accepted JSON that Go refuses, and they installed nothing but services.
+            type = SERVICE;
+        }
+        return new ChaincodePackage(id, type, metadata, part(files, CODE), file);
     }
 
     private static ByteString part(Map<String, ByteString> files, String name) throws IOException {
@@ -58,31 +80,30 @@ public record ChaincodePackage(String label, String type, ByteString code, ByteS
         return part;
     }
 
-    public PackageId id() {
-        return PackageId.of(label, file);
+    private static String type(ByteString metadata) throws JsonException {
+        return field(metadata, "type").toLowerCase(Locale.ROOT);
     }
 
-    private record Metadata(String label, String type) {
-        static Metadata read(ByteString json) throws IOException {
-            String label = "";
-            String type = "";
-            try (JsonParser parser = JSON.createParser(json.newInput())) {
-                if (parser.nextToken() != JsonToken.START_OBJECT) {
-                    throw new IOException(METADATA + " holds no object");
-                }
-                while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                    // Go's JSON reader takes the names of fields in any case.
-                    String name = parser.currentName().toLowerCase(Locale.ROOT);
-                    parser.nextToken();
-                    if (name.equals("label")) {
-                        label = parser.getText();
-                    } else if (name.equals("type")) {
-                        type = parser.getText();
-                    }
-                    parser.skipChildren();
-                }
-            }
-            return new Metadata(label, type);
+    private static String field(ByteString metadata, String name) throws JsonException {
+        return GoJson.parse(METADATA, metadata).field(name).string();
+    }
+
+    public String label() {
+        return id.label();
+    }
+
+    /** The import path of a chaincode in Go. */
+    public String path() throws JsonException {
+        return field(metadata, "path");
+    }
+
+    /** The files below {@code META-INF/statedb}, by their paths from {@code statedb} on. */
+    public SortedMap<String, ByteString> databaseFiles() throws IOException {
+        SortedMap<String, ByteString> files = new TreeMap<>();
+        // The sample builder for the type "external" releases the directory "metadata".
+        for (String root : type.equals(EXTERNAL) ? List.of("META-INF/", "metadata/") : List.of("META-INF/")) {
+            Archive.below(code, root + DATABASE).forEach((path, content) -> files.put(DATABASE + path, content));
         }
+        return files;
     }
 }

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,12 +15,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Installed packages in a folder, under the names that Go peers give them: {@code LABEL.HASH.tar.gz}. */
 public final class PackageFolder implements InstalledPackages {
-    private static final Logger LOG = LoggerFactory.getLogger(PackageFolder.class);
     private static final Pattern NAME = Pattern.compile("(.+)\\.([0-9a-f]{64})\\.tar\\.gz");
 
     private final Path folder;
@@ -43,29 +39,12 @@ public final class PackageFolder implements InstalledPackages {
         try (Stream<Path> all = Files.list(folder)) {
             all.forEach(file -> {
                 Matcher name = NAME.matcher(file.getFileName().toString());
-                if (name.matches() && isRunnable(file)) {
+                if (name.matches()) {
                     files.put(name.group(1) + ":" + name.group(2), file);
                 }
             });
         }
         list();
-    }
-
-    /** A Go peer may have left packages here that it has built with Docker. To count them as installed would attract proposals in vain. */
-    private static boolean isRunnable(Path file) {
-        String fault;
-        try {
-            String type = ChaincodePackage.read(ByteString.copyFrom(Files.readAllBytes(file)))
-                    .type();
-            if (type.equals(ChaincodePackage.SERVICE)) {
-                return true;
-            }
-            fault = "it is of type " + type + ", and this peer runs chaincode as a service only";
-        } catch (IOException | EndorsementException e) {
-            fault = Printable.reason(e);
-        }
-        LOG.warn("the chaincode package {} counts as not installed: {}; see 'grapevine chaincode deploy'", file, fault);
-        return false;
     }
 
     @Override

@@ -1,11 +1,10 @@
 package dev.grapevine.chaincode.lifecycle;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
-import dev.grapevine.chaincode.install.InstalledPackages;
+import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
@@ -31,12 +30,7 @@ record LifecycleCall(
      * @param mspId the organisation of the peer
      * @param protocol whose answers are given where releases differ
      */
-    record Peer(
-            String mspId,
-            Protocol protocol,
-            InstalledPackages packages,
-            TemplateValues templateValues,
-            ChannelDefinitions definitions) {}
+    record Peer(String mspId, Protocol protocol, Installer installer, ChannelDefinitions definitions) {}
 
     Simulator state() {
         if (simulator == null) {

@@ -3,9 +3,8 @@ package dev.grapevine.chaincode.lifecycle;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.Protocol;
-import dev.grapevine.chaincode.install.InstalledPackages;
+import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
@@ -37,8 +37,11 @@ public final class LifecycleChaincode {
     private static final int ERROR = 500;
 
     private record Function<T extends Message>(
-            boolean forAdministrators, T arguments, BiFunction<LifecycleCall, T, Message> action) {
-        Message run(LifecycleCall call, ByteString serialised) throws InvalidProtocolBufferException {
+            boolean forAdministrators,
+            T arguments,
+            BiFunction<LifecycleCall, T, CompletableFuture<? extends Message>> action) {
+        CompletableFuture<? extends Message> run(LifecycleCall call, ByteString serialised)
+                throws InvalidProtocolBufferException {
             return action.apply(call, BoundedParser.parse(serialised, arguments));
         }
     }
@@ -49,10 +52,12 @@ public final class LifecycleChaincode {
     private static final String APPROVED_DEFINITIONS = "QueryApprovedChaincodeDefinitions";
 
     private static final Map<String, Function<?>> FUNCTIONS = Map.ofEntries(
-            local(
+            Map.entry(
                     "InstallChaincode",
-                    InstallChaincodeArgs.getDefaultInstance(),
-                    (call, arguments) -> packages(call).install(arguments)),
+                    new Function<>(
+                            true,
+                            InstallChaincodeArgs.getDefaultInstance(),
+                            (call, arguments) -> packages(call).install(arguments))),
             local(
                     "QueryInstalledChaincodes",
                     QueryInstalledChaincodesArgs.getDefaultInstance(),
@@ -100,44 +105,35 @@ public final class LifecycleChaincode {
     /**
      * @param mspId the organisation of this peer
      * @param protocol whose answers are given where releases differ
-     * @param templateValues for the templates in the addresses of chaincodes
      */
     public LifecycleChaincode(
-            String mspId,
-            Protocol protocol,
-            InstalledPackages packages,
-            TemplateValues templateValues,
-            ChannelDefinitions definitions,
-            Access access) {
-        this.peer = new LifecycleCall.Peer(mspId, protocol, packages, templateValues, definitions);
+            String mspId, Protocol protocol, Installer installer, ChannelDefinitions definitions, Access access) {
+        this.peer = new LifecycleCall.Peer(mspId, protocol, installer, definitions);
         this.access = access;
     }
 
     private static <T extends Message> Map.Entry<String, Function<?>> local(
             String name, T arguments, BiFunction<LifecycleCall, T, Message> action) {
-        return Map.entry(name, new Function<>(true, arguments, action));
+        return Map.entry(name, new Function<>(true, arguments, action.andThen(CompletableFuture::completedFuture)));
     }
 
     private static <T extends Message> Map.Entry<String, Function<?>> open(
             String name, T arguments, BiFunction<LifecycleCall, T, Message> action) {
-        return Map.entry(name, new Function<>(false, arguments, action));
+        return Map.entry(name, new Function<>(false, arguments, action.andThen(CompletableFuture::completedFuture)));
     }
 
     private static PackageFunctions packages(LifecycleCall call) {
-        return new PackageFunctions(
-                call.peer().packages(),
-                call.peer().templateValues(),
-                call.peer().definitions());
+        return new PackageFunctions(call.peer().installer(), call.peer().definitions());
     }
 
     /**
-     * Answers a call.
+     * Answers a call. Only an installation completes later, and on another thread.
      *
      * @param proposal whose creator must have the right to call
      * @param arguments the name of the function and its argument
      * @param channel the channel in which it is called, and what it reads and writes there; null for the peer as a whole
      */
-    public Response call(
+    public CompletableFuture<Response> call(
             UnpackedProposal proposal,
             List<ByteString> arguments,
             @Nullable ChannelConfig channel,
@@ -158,12 +154,13 @@ public final class LifecycleChaincode {
             return no(ERROR, "Failed to authorize invocation due to failed ACL check: " + refusal.get());
         }
         try {
-            Message result = Objects.requireNonNull(FUNCTIONS.get(name))
-                    .run(new LifecycleCall(peer, channel, simulator), arguments.get(1));
-            return Response.newBuilder()
-                    .setStatus(OK)
-                    .setPayload(result.toByteString())
-                    .build();
+            return Objects.requireNonNull(FUNCTIONS.get(name))
+                    .run(new LifecycleCall(peer, channel, simulator), arguments.get(1))
+                    .thenApply(result -> Response.newBuilder()
+                            .setStatus(OK)
+                            .setPayload(result.toByteString())
+                            .build())
+                    .exceptionallyCompose(failure -> failed(name, EndorsementException.text(failure)));
         } catch (CommitFunctions.NotDefinedException e) {
             return no(NOT_FOUND, String.valueOf(e.getMessage()));
         } catch (InvalidProtocolBufferException e) {
@@ -188,11 +185,12 @@ public final class LifecycleChaincode {
                 .map(Rejection::detail);
     }
 
-    private static Response failed(String name, String why) {
+    private static CompletableFuture<Response> failed(String name, String why) {
         return no(ERROR, "failed to invoke backing implementation of '" + name + "': " + why);
     }
 
-    private static Response no(int status, String message) {
-        return Response.newBuilder().setStatus(status).setMessage(message).build();
+    private static CompletableFuture<Response> no(int status, String message) {
+        return CompletableFuture.completedFuture(
+                Response.newBuilder().setStatus(status).setMessage(message).build());
     }
 }

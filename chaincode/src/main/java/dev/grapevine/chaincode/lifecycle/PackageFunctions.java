@@ -1,17 +1,15 @@
 package dev.grapevine.chaincode.lifecycle;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.chaincode.connection.ServiceAddress;
-import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.ChaincodePackage;
-import dev.grapevine.chaincode.install.InstalledPackages;
+import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.lifecycle.GetInstalledChaincodePackageArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.GetInstalledChaincodePackageResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.InstallChaincodeArgs;
@@ -21,32 +19,21 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodeResul
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodesResult;
 
 /** Installs packages and answers queries for installed packages. */
-record PackageFunctions(InstalledPackages packages, TemplateValues templateValues, ChannelDefinitions definitions) {
-    InstallChaincodeResult install(InstallChaincodeArgs arguments) {
-        ChaincodePackage installed = ChaincodePackage.read(arguments.getChaincodeInstallPackage());
-        PackageId id = installed.id();
-        if (packages.file(id).isPresent()) {
-            throw new EndorsementException("chaincode already successfully installed (package ID '" + id + "')");
-        }
-        if (!installed.type().equals(ChaincodePackage.SERVICE)) {
-            throw new EndorsementException("could not build chaincode: this peer runs chaincode as a service, and the"
-                    + " package is of type '" + installed.type() + "'. Build the chaincode into a program or an image"
-                    + " that runs by itself, and pack its connection.json as type " + ChaincodePackage.SERVICE);
-        }
-        try {
-            ServiceAddress.check(installed, templateValues);
-        } catch (IOException e) {
-            throw new EndorsementException("could not build chaincode: " + e.getMessage());
-        }
-        packages.add(installed);
-        return InstallChaincodeResult.newBuilder()
-                .setPackageId(id.text())
-                .setLabel(installed.label())
-                .build();
+record PackageFunctions(Installer installer, ChannelDefinitions definitions) {
+    CompletableFuture<InstallChaincodeResult> install(InstallChaincodeArgs arguments) {
+        ChaincodePackage source = ChaincodePackage.read(arguments.getChaincodeInstallPackage());
+        return installer
+                .install(source)
+                .thenApply(done -> InstallChaincodeResult.newBuilder()
+                        .setPackageId(source.id().text())
+                        .setLabel(source.label())
+                        .build());
     }
 
     GetInstalledChaincodePackageResult get(GetInstalledChaincodePackageArgs arguments) {
-        ByteString file = packages.file(new PackageId(arguments.getPackageId()))
+        ByteString file = installer
+                .packages()
+                .file(new PackageId(arguments.getPackageId()))
                 .orElseThrow(() -> new EndorsementException("could not load cc install package: chaincode install"
                         + " package '" + arguments.getPackageId() + "' not found"));
         return GetInstalledChaincodePackageResult.newBuilder()
@@ -56,7 +43,7 @@ record PackageFunctions(InstalledPackages packages, TemplateValues templateValue
 
     QueryInstalledChaincodeResult query(QueryInstalledChaincodeArgs arguments) {
         PackageId id = new PackageId(arguments.getPackageId());
-        if (packages.file(id).isEmpty()) {
+        if (!installer.packages().ids().contains(id)) {
             throw new EndorsementException("could not find chaincode with package id '" + id + "'");
         }
         QueryInstalledChaincodeResult.Builder result = QueryInstalledChaincodeResult.newBuilder()
@@ -78,7 +65,7 @@ record PackageFunctions(InstalledPackages packages, TemplateValues templateValue
 
     QueryInstalledChaincodesResult queryAll() {
         QueryInstalledChaincodesResult.Builder result = QueryInstalledChaincodesResult.newBuilder();
-        for (PackageId id : packages.ids()) {
+        for (PackageId id : installer.packages().ids()) {
             QueryInstalledChaincodesResult.InstalledChaincode.Builder installed =
                     QueryInstalledChaincodesResult.InstalledChaincode.newBuilder()
                             .setPackageId(id.text())

@@ -12,6 +12,13 @@ public interface EndorsingChannel {
     /** The ledger after its newest block. Close it. */
     LedgerMoment moment();
 
+    /** The {@linkplain LedgerMoment#revision revision} of the ledger after its newest block. */
+    default Object revision() {
+        try (LedgerMoment moment = moment()) {
+            return moment.revision();
+        }
+    }
+
     /** Whether a transaction with this id is in any block, valid or not. */
     boolean hasTransaction(ByteString id);
 

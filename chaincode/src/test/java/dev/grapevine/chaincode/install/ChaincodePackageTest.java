@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.TestArchive;
 import dev.grapevine.chaincode.connection.ServiceAddress;
 import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.definition.PackageId;
@@ -11,13 +12,10 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ChaincodePackageTest {
     private final ByteArrayOutputStream tar = new ByteArrayOutputStream();
@@ -55,25 +53,39 @@ class ChaincodePackageTest {
     }
 
     @Test
-    void ofAGoPeersFolderOnlyThoseOfServicesCountAsInstalled(@TempDir Path folder) throws IOException {
-        PackageFolder before = new PackageFolder(folder, () -> {});
-        for (String type : List.of("golang", "ccaas")) {
-            tar.reset();
-            before.add(ChaincodePackage.read(
-                    with("metadata.json", '0', "{\"type\": \"%s\", \"label\": \"%<s\"}".formatted(type))
-                            .with("code.tar.gz", '0', "code")
-                            .packed()));
-        }
+    void metadataThatGoRefusesIsRefusedUnlessAnEarlierReleaseHasInstalledIt() throws IOException {
+        refused(packageWith("{\"type\": \"ccaas\", \"label\": \"basic\", \"path\": [1]}"), "path");
+        refused(packageWith("{\"type\": \"ccaas\", \"label\": 1}"), "label");
+        ByteString lax = packageWith("{\"type\": \"ccaas\", \"label\": \"basic\"} and more");
+        refused(lax, "metadata.json");
 
-        assertThat(new PackageFolder(folder, () -> {}).ids())
-                .extracting(PackageId::label)
-                .containsExactly("ccaas");
+        assertThat(ChaincodePackage.installed(PackageId.of("basic", lax), lax).type())
+                .isEqualTo(ChaincodePackage.SERVICE);
+    }
+
+    private ByteString packageWith(String metadata) throws IOException {
+        tar.reset();
+        return with("metadata.json", '0', metadata)
+                .with("code.tar.gz", '0', "code")
+                .packed();
+    }
+
+    @Test
+    void itsIndexesAreInMetaInfOrWhereTheSampleBuilderOfItsTypeLooks() throws IOException {
+        TestArchive code = new TestArchive()
+                .file("META-INF/statedb/couchdb/indexes/owner.json", "{}")
+                .file("META-INF/MANIFEST.MF", "")
+                .file("metadata/statedb/couchdb/indexes/size.json", "{}");
+
+        assertThat(code.asPackage("ccaas", "a").databaseFiles()).containsOnlyKeys("statedb/couchdb/indexes/owner.json");
+        assertThat(code.asPackage("external", "a").databaseFiles())
+                .containsOnlyKeys("statedb/couchdb/indexes/owner.json", "statedb/couchdb/indexes/size.json");
     }
 
     @Test
     void hasItsLabelAndTheHashOfItsFileInItsId() throws IOException {
         ByteString file = with(
-                        "metadata.json", '0', "{\"type\": \"CCAAS\", \"label\": \"basic_1.0\", \"path\": {\"a\": [1]}}")
+                        "metadata.json", '0', "{\"type\": \"CCAAS\", \"label\": \"basic_1.0\", \"more\": {\"a\": [1]}}")
                 .with("code.tar.gz", '0', "code")
                 .packed();
 
@@ -137,7 +149,7 @@ class ChaincodePackageTest {
     private ChaincodePackage service(String name, String json) throws IOException {
         tar.reset();
         ByteString code = with(name, '0', json).packed();
-        return new ChaincodePackage("label", ChaincodePackage.SERVICE, code, code);
+        return new ChaincodePackage(new PackageId("label:00"), ChaincodePackage.SERVICE, ByteString.EMPTY, code, code);
     }
 
     private ServiceAddress address(String name, String json) throws IOException {

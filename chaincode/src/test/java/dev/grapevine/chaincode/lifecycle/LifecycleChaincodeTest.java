@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.OfflineEndorser;
-import dev.grapevine.chaincode.connection.TemplateValues;
-import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
@@ -13,7 +11,6 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.Rejection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
@@ -38,12 +35,13 @@ class LifecycleChaincodeTest implements Access {
                 false);
 
         try (Simulator simulator = new Simulator(peer.moment(), here.transactionId())) {
-            Response response = new LifecycleChaincode("Org1MSP", Protocol.V3, peer, TemplateValues.NONE, Map::of, this)
+            Response response = peer.lifecycle(this)
                     .call(
                             elsewhere,
                             List.of(ByteString.copyFromUtf8("QueryChaincodeDefinitions"), ByteString.EMPTY),
                             peer.config(),
-                            simulator);
+                            simulator)
+                    .join();
 
             assertThat(response.getMessage()).endsWith("failed ACL check: no writer of " + OfflineEndorser.CHANNEL);
         }

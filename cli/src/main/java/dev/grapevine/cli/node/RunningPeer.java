@@ -56,10 +56,13 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
 
     private static Finding chaincode(String channel, ChaincodeStatus status) {
         String name = "chaincode " + status.getName() + " in channel " + channel;
-        return status.getFault().isEmpty()
+        String id = "Its package id is " + status.getPackageId() + ".";
+        if (!status.getFault().isEmpty()) {
+            return Finding.wrong(name + ": " + status.getFault(), "", id);
+        }
+        return status.getConnected()
                 ? Finding.good(name + " is connected")
-                : Finding.wrong(
-                        name + ": " + status.getFault(), "", "Its package id is " + status.getPackageId() + ".");
+                : Finding.note(name + " is " + status.getPhase(), "", id);
     }
 
     private static Finding note(String channel, String what) {

@@ -3,20 +3,23 @@ package dev.grapevine.laboratory.recording;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.connection.ServiceAddress;
 import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
-import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
+import dev.grapevine.chaincode.endorse.InvokableChaincodes;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
+import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
+import dev.grapevine.chaincode.proposal.JoinedChannels;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.crypto.NetworkTrust;
@@ -24,7 +27,9 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.ChannelAccess;
+import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -63,14 +68,15 @@ final class RecordedPeer {
         // Certificates that were valid when the recording was made may have expired since.
         ChannelAccess rights = new ChannelAccess(trust, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         Packages packages = new Packages();
+        JoinedChannels joined = JoinedChannels.of(channels.values());
+        InvokableChaincodes chaincodes = new InvokableChaincodes(ORGANISATION, joined, packages);
+        Installer installer = new Installer(packages, RecordedPeer::build, Duration.ofMinutes(5));
         endorser = new Endorser(new EndorserPorts(
-                ORGANISATION,
-                name -> Optional.ofNullable(channels.get(name)),
+                joined,
                 rights,
-                packages,
+                chaincodes,
                 conversation::open,
-                new LifecycleChaincode(
-                        ORGANISATION, protocol, packages, TEMPLATE_VALUES, () -> invokable(packages), rights),
+                new LifecycleChaincode(ORGANISATION, protocol, installer, chaincodes, rights),
                 call -> TAKEN_OVER.contains(call.chaincode()) ? Optional.of(recorded) : Optional.empty(),
                 new Invocation.Limits(QUERY_RESULTS, new OwnCollection(ORGANISATION, 0, 0)),
                 over -> {
@@ -88,11 +94,14 @@ final class RecordedPeer {
                 .msp());
     }
 
-    private Map<String, List<InvokableChaincode>> invokable(InstalledPackages packages) {
-        Map<String, List<InvokableChaincode>> found = new TreeMap<>();
-        channels.forEach((name, channel) ->
-                found.put(name, InvokableChaincode.all(channel.moment(), ORGANISATION, packages.ids())));
-        return found;
+    /** The recorded peer had the builder for services and no other. */
+    private static CompletableFuture<Void> build(ChaincodePackage source) {
+        try {
+            ServiceAddress.check(source, TEMPLATE_VALUES);
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /** Commits blocks until the channels are as high as they were at a proposal. */

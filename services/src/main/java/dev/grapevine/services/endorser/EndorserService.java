@@ -3,6 +3,7 @@ package dev.grapevine.services.endorser;
 import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Purpose;
+import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.SigningIdentity;

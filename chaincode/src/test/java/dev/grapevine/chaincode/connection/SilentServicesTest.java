@@ -1,19 +1,13 @@
-package dev.grapevine.cli.chaincode;
+package dev.grapevine.chaincode.connection;
 
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.chaincode.connection.ChaincodeServices;
-import dev.grapevine.chaincode.connection.TemplateValues;
-import dev.grapevine.chaincode.conversation.FairLimit;
-import dev.grapevine.chaincode.conversation.Protocol;
-import dev.grapevine.chaincode.conversation.StreamSettings;
+import dev.grapevine.chaincode.TestArchive;
+import dev.grapevine.chaincode.TestHost;
 import dev.grapevine.chaincode.definition.PackageId;
-import dev.grapevine.chaincode.install.ChaincodePackage;
-import dev.grapevine.chaincode.install.PackageFolder;
-import dev.grapevine.comm.grpc.ClientChannels;
-import dev.grapevine.proto.Meters;
+import dev.grapevine.chaincode.launch.Launches;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -29,29 +23,27 @@ import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services that accept a connection and then fail to do their part. */
 class SilentServicesTest {
-    private final FairLimit memory = new FairLimit(1 << 20, 1);
+    @AutoClose
+    private final TestHost host;
+
     private PackageId id;
 
-    @TempDir
-    Path folder;
+    SilentServicesTest(@TempDir Path storage) throws IOException {
+        host = new TestHost(storage);
+    }
 
-    private ChaincodeServices connect(int port, String dialTimeout, Duration startTimeout) throws IOException {
-        ChaincodePackage installed = ChaincodePackage.read(ServicePackage.of(
-                "silent", "{\"address\": \"127.0.0.1:" + port + "\", \"dial_timeout\": \"" + dialTimeout + "\"}"));
-        id = installed.id();
-        PackageFolder packages = new PackageFolder(folder, () -> {});
-        packages.add(installed);
-        return new ChaincodeServices(
-                packages,
-                TemplateValues.NONE,
-                address -> ClientChannels.to(address.address(), null).build(),
-                startTimeout,
-                new StreamSettings(Protocol.V3, memory, Meters.NONE));
+    private Launches connect(int port, String dialTimeout) {
+        Launches launches = host.launches(new ServiceLauncher(host.dialer(), TemplateValues.NONE));
+        String connection = "{\"address\": \"127.0.0.1:" + port + "\", \"dial_timeout\": \"" + dialTimeout + "\"}";
+        id = host.install(
+                launches, new TestArchive().file("connection.json", connection).asPackage("external", "silent"));
+        return launches;
     }
 
     /** A service that never reads. */
@@ -75,8 +67,8 @@ class SilentServicesTest {
 
     @Test
     void aPortThatSpeaksNoGrpcIsGivenUpAfterTheDialTimeout() throws IOException {
-        try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ChaincodeServices services = connect(mute.getLocalPort(), "1s", Duration.ofMinutes(1))) {
+        try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Launches services = connect(mute.getLocalPort(), "1s");
             assertThatThrownBy(services.open(id)::join).hasMessageContaining("no connection within dial_timeout");
         }
     }
@@ -84,10 +76,12 @@ class SilentServicesTest {
     @Test
     void aServiceThatDoesNotRegisterIsGivenUpAfterTheStartupTimeout() throws IOException {
         Server server = serve(peer -> {});
-        try (ChaincodeServices services = connect(server.getPort(), "1m", Duration.ofMillis(300))) {
+        host.startTimeout = Duration.ofMillis(300);
+        try {
+            Launches services = connect(server.getPort(), "1m");
             assertThatThrownBy(services.open(id)::join)
                     .hasMessageContaining("has not registered within chaincode.startuptimeout");
-            assertThat(services.status(id).fault()).contains("has not registered within");
+            assertThat(services.status(id).failure()).contains("has not registered within");
         } finally {
             server.shutdownNow();
         }
@@ -108,14 +102,15 @@ class SilentServicesTest {
                         .build());
             }
         });
-        try (ChaincodeServices services = connect(server.getPort(), "1m", Duration.ofMinutes(1))) {
+        try {
+            Launches services = connect(server.getPort(), "1m");
             assertThat(services.open(id)
                             .join()
                             .ended()
                             .orTimeout(1, TimeUnit.MINUTES)
                             .join())
                     .contains("does not read what it is sent");
-            eventually(() -> assertThat(memory.total()).isZero());
+            eventually(() -> assertThat(host.memory.total()).isZero());
         } finally {
             server.shutdownNow();
         }

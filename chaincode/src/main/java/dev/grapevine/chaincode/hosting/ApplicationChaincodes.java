@@ -1,4 +1,4 @@
-package dev.grapevine.services.endorser;
+package dev.grapevine.chaincode.hosting;
 
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;

@@ -1,88 +1,90 @@
-package dev.grapevine.services.endorser;
+package dev.grapevine.chaincode.hosting;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import dev.grapevine.chaincode.connection.ChaincodeServices;
-import dev.grapevine.chaincode.connection.TemplateValues;
+import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Protocol;
-import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
+import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
+import dev.grapevine.chaincode.endorse.InvokableChaincodes;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.PackageFolder;
+import dev.grapevine.chaincode.launch.LaunchStatus;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
 import dev.grapevine.chaincode.proposal.Access;
+import dev.grapevine.chaincode.proposal.EndorsingChannel;
+import dev.grapevine.chaincode.proposal.JoinedChannels;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChaincodeStatus;
-import dev.grapevine.services.ServedChannel;
-import dev.grapevine.services.ServedChannels;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The chaincodes that run on a peer: its packages, the streams to their services, and the endorser. Safe from any thread. */
+/** The chaincodes that run on a peer: its packages, their launches, and the endorser. Safe from any thread. */
 public final class HostedChaincodes implements ApplicationChaincodes, AutoCloseable {
     /** How often to call {@link #review}. */
     public static final Duration REVIEW = Duration.ofSeconds(5);
 
     private static final Logger log = LoggerFactory.getLogger(HostedChaincodes.class);
 
+    /** Every peer of Fabric announces {@code _lifecycle} so. */
+    private static final Chaincode LIFECYCLE = Chaincode.newBuilder()
+            .setName(DefinitionKeys.LIFECYCLE)
+            .setVersion("1")
+            .build();
+
     private final ChaincodeHost host;
-    private final ServedChannels channels;
+    private final JoinedChannels channels;
     private final InvokableChaincodes invokable;
-    private final ChaincodeServices services;
+    private final ChaincodeRuntime runtime;
     private final Endorser endorser;
     private final Executor reviews;
 
     /** Touched by {@link #reviews} only. */
-    private final Map<ServedChannel, List<Chaincode>> announced = new HashMap<>();
+    private final Map<EndorsingChannel, List<Chaincode>> announced = new HashMap<>();
 
-    public HostedChaincodes(ChaincodeHost host, ServedChannels channels, Access access) throws IOException {
+    public HostedChaincodes(ChaincodeHost host, JoinedChannels channels, Access access) throws IOException {
         this.host = host;
         this.channels = channels;
-        this.reviews = MoreExecutors.newSequentialExecutor(host.resources().services());
+        this.reviews = MoreExecutors.newSequentialExecutor(host.threads().services());
         String mspId = host.self().mspId().name();
-        TemplateValues templateValues = TemplateValues.of(System.getenv());
-        PackageFolder packages = new PackageFolder(host.folder(), this::review);
-        invokable = new InvokableChaincodes(channels, packages, mspId);
-        services = new ChaincodeServices(
-                packages,
-                templateValues,
-                new ChaincodeDialer(host.resources()),
-                host.startTimeout(),
-                StreamSettings.of(Protocol.V3, host.meters()));
+        PackageFolder packages =
+                new PackageFolder(host.storage().resolve("lifecycle").resolve("chaincodes"), this::review);
+        invokable = new InvokableChaincodes(mspId, channels, packages);
+        runtime = new ChaincodeRuntime(host, packages);
         endorser = new Endorser(new EndorserPorts(
-                mspId,
-                channels::find,
+                channels,
                 access,
-                packages,
-                services::open,
-                new LifecycleChaincode(mspId, Protocol.V3, packages, templateValues, invokable::all, access),
-                call -> Optional.empty(),
+                invokable,
+                runtime,
+                new LifecycleChaincode(mspId, Protocol.V3, runtime.installer(), invokable, access),
+                EndorserPorts.SystemChaincodes.NONE,
                 host.limits(),
                 this::deadline,
                 this::lane,
@@ -92,7 +94,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
     /** A timer that is stopped leaves the queue at once, and with it the transaction that it refers to. */
     private Runnable deadline(Runnable over) {
         CompletableFuture<Boolean> timer = new CompletableFuture<Boolean>()
-                .completeOnTimeout(true, host.executeTimeout().toMillis(), TimeUnit.MILLISECONDS);
+                .completeOnTimeout(true, host.timeouts().execute().toMillis(), TimeUnit.MILLISECONDS);
         CompletableFuture<Void> unused = timer.thenAccept(expired -> {
             if (expired) {
                 over.run();
@@ -106,7 +108,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         AtomicBoolean begun = new AtomicBoolean();
         return MoreExecutors.newSequentialExecutor(task -> {
             if (begun.getAndSet(true)) {
-                host.resources().services().execute(task);
+                host.threads().services().execute(task);
             } else {
                 task.run();
             }
@@ -115,7 +117,20 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
 
     @Override
     public List<Chaincode> in(ChannelId channel) {
-        return invokable.announcement(channel);
+        return announcement(invokable(channel).stream());
+    }
+
+    private List<InvokableChaincode> invokable(ChannelId channel) {
+        return channels.find(channel).map(invokable::in).orElse(List.of());
+    }
+
+    /** Chaincodes as state info has them: each with its sequence as version, then {@code _lifecycle}. */
+    private static List<Chaincode> announcement(Stream<InvokableChaincode> chaincodes) {
+        Stream<Chaincode> named = chaincodes.map(chaincode -> Chaincode.newBuilder()
+                .setName(chaincode.name())
+                .setVersion(Long.toString(chaincode.sequence()))
+                .build());
+        return Stream.concat(named, Stream.of(LIFECYCLE)).toList();
     }
 
     @Override
@@ -151,14 +166,14 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         }
         // The distribution ends on the node's loop, which is not to sign.
         return CompletableFuture.completedFuture(answer.privateData())
-                .thenCompose(data -> host.privateData().apply(new ChannelId(proposal.channel()), data))
+                .thenCompose(data -> host.privateData().distribute(new ChannelId(proposal.channel()), data))
                 .handleAsync(
                         (done, failure) -> failure == null
                                 ? answer
                                 : Answer.refusal("error in simulation: failed to distribute private collection, txID "
                                         + proposal.transactionId() + ", channel " + proposal.channel() + ": "
                                         + EndorsementException.text(failure)),
-                        host.resources().services());
+                        host.threads().services());
     }
 
     private static ProposalResponse refuse(Throwable failure) {
@@ -172,67 +187,63 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         throw Status.UNKNOWN.withDescription(EndorsementException.text(failure)).asRuntimeException();
     }
 
-    /** Follows the definitions and approvals of a channel that has been opened. */
-    public void opened(ServedChannel channel) {
-        Runnable unused = channel.ledger().onValidated(block -> {
-            if (block.updates().spaces().keySet().stream()
-                    .anyMatch(space -> space.namespace().equals(DefinitionKeys.NAMESPACE))) {
-                review();
-            }
-        });
-        review();
+    /** Follows the definitions and approvals in a block that a channel has validated. */
+    public void validated(ValidatedBlock block) {
+        if (block.updates().spaces().keySet().stream()
+                .anyMatch(space -> space.namespace().equals(DefinitionKeys.NAMESPACE))) {
+            review();
+        }
     }
 
     /**
-     * Connects to the chaincodes that can be invoked, and announces them where the list has changed; a list that a program has announced by
-     * itself stands until then. Returns at once.
+     * Launches the chaincodes that can be invoked, and announces them where the list has changed; a list that an application has announced by
+     * itself stands until then. A package that cannot be built is not announced, since it would attract proposals in vain. Returns at once.
      */
     public void review() {
         reviews.execute(() -> {
-            Collection<ServedChannel> open = channels.all();
+            Collection<? extends EndorsingChannel> open = channels.all();
             announced.keySet().retainAll(Set.copyOf(open));
-            for (ServedChannel channel : open) {
-                List<Chaincode> here = in(channel.id());
+            Set<PackageId> used = new HashSet<>();
+            for (EndorsingChannel channel : open) {
+                List<InvokableChaincode> chaincodes = invokable.in(channel);
+                chaincodes.forEach(chaincode -> used.add(chaincode.packageId()));
+                List<Chaincode> here = announcement(chaincodes.stream()
+                        .filter(chaincode ->
+                                !runtime.status(chaincode.packageId()).buildFailed()));
                 if (!here.equals(announced.put(channel, here))) {
-                    host.announcer().accept(channel.id(), here);
+                    host.announcer().announce(new ChannelId(channel.name()), here);
                 }
             }
-            services.keep(invokable.all().values().stream()
-                    .flatMap(List::stream)
-                    .map(InvokableChaincode::packageId)
-                    .collect(Collectors.toSet()));
+            runtime.keep(used);
         });
     }
 
-    /** How things stand with the chaincodes that can be invoked in a channel. */
+    /**
+     * The index definitions of an installed package, by paths such as {@code statedb/couchdb/indexes/owner.json}: from the directory that its
+     * builder has released, or else from its {@code META-INF}. Waits for the package's build, and fails if that does.
+     */
+    public CompletableFuture<SortedMap<String, ByteString>> databaseFiles(PackageId id) {
+        return runtime.databaseFiles(id);
+    }
+
+    /** The states of the chaincodes that can be invoked in a channel. */
     public List<ChaincodeStatus> statuses(ChannelId channel) {
-        return invokable.in(channel).stream()
+        return invokable(channel).stream()
                 .map(chaincode -> {
-                    ChaincodeServices.Status status = services.status(chaincode.packageId());
+                    LaunchStatus status = runtime.status(chaincode.packageId());
                     return ChaincodeStatus.newBuilder()
                             .setName(chaincode.name())
                             .setPackageId(chaincode.packageId().text())
-                            .setConnected(status.connected())
-                            .setFault(status.fault())
+                            .setConnected(status.phase() == LaunchStatus.Phase.RUNNING)
+                            .setPhase(status.phase().word())
+                            .setFault(status.failure())
                             .build();
                 })
                 .toList();
     }
 
-    /** The chaincodes that an operator should see to. They are no part of the peer's health: restarting the peer would not help. */
-    public List<FailedCheck> faults() {
-        return channels.names().stream()
-                .flatMap(channel -> statuses(channel).stream()
-                        .filter(status -> !status.getFault().isEmpty())
-                        .map(status -> new FailedCheck(
-                                "chaincode " + status.getName(),
-                                "in channel " + channel + ": " + status.getFault(),
-                                "Its package id is " + status.getPackageId() + ".")))
-                .toList();
-    }
-
     @Override
     public void close() {
-        services.close();
+        runtime.close();
     }
 }

@@ -1,19 +1,15 @@
-package dev.grapevine.services.endorser;
+package dev.grapevine.chaincode.connection;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.chaincode.connection.ChaincodeServices;
-import dev.grapevine.chaincode.connection.ServiceAddress;
+import dev.grapevine.chaincode.conversation.StreamSettings;
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.launch.Instance;
+import dev.grapevine.chaincode.launch.LaunchException;
 import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsTrust;
-import dev.grapevine.node.NodeResources;
-import dev.grapevine.node.server.BoundedAnswers;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -22,30 +18,38 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 
-/** Connects to chaincode services on the threads of the node. */
-record ChaincodeDialer(NodeResources resources) implements ChaincodeServices.Dialer {
-    /** Largest message taken, in bytes: Fabric's limit, or less on a small heap, since gRPC holds a whole message before it can be charged. */
-    private static final int MAX_MESSAGE_BYTES =
-            (int) Math.min(100 << 20, Runtime.getRuntime().maxMemory() / 8);
+/** Connects to chaincode services. */
+public record ChaincodeDialer(NettyThreads network, StreamSettings streams) {
     /** Chaincode servers close the connection of a client that pings more often. */
     private static final long PING_SECONDS = 60;
 
     private static final long PONG_SECONDS = 20;
 
-    @Override
-    public ManagedChannel dial(ServiceAddress address) {
+    /**
+     * Begins a connection.
+     *
+     * @throws LaunchException if the address, the certificates or the key cannot be used
+     */
+    public Instance dial(PackageId id, ServiceAddress address) throws LaunchException {
+        try {
+            return new ServiceCall(channel(address), address, id, streams).begin();
+        } catch (IllegalArgumentException e) {
+            throw ServiceCall.failure(id, e);
+        }
+    }
+
+    private ManagedChannel channel(ServiceAddress address) {
         NettyChannelBuilder builder = ClientChannels.to(
                         address.address(),
                         address.tls().map(ChaincodeDialer::context).orElse(null))
-                .eventLoopGroup(resources.network().group())
-                .channelType(resources.network().client())
+                .eventLoopGroup(network.group())
+                .channelType(network.client())
                 // A message is only handed to the lane of its transaction, which needs no thread in between.
                 .directExecutor()
-                .intercept(new Bounded())
                 .withOption(
                         ChannelOption.CONNECT_TIMEOUT_MILLIS,
                         Math.toIntExact(address.dialTimeout().toMillis()))
-                .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                .maxInboundMessageSize(ChaincodeMessages.MAX_BYTES)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(PONG_SECONDS, TimeUnit.SECONDS)
                 .disableRetry();
@@ -54,13 +58,6 @@ record ChaincodeDialer(NodeResources resources) implements ChaincodeServices.Dia
                 .filter(domain -> !domain.isEmpty())
                 .ifPresent(builder::overrideAuthority);
         return builder.build();
-    }
-
-    private static final class Bounded implements ClientInterceptor {
-        @Override
-        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-            return next.newCall(BoundedAnswers.of(method), options);
-        }
     }
 
     private static SslContext context(ServiceAddress.Tls tls) {

@@ -1,0 +1,101 @@
+package dev.grapevine.chaincode.endorse;
+
+import dev.grapevine.chaincode.definition.DefinitionKeys;
+import dev.grapevine.chaincode.definition.InvokableChaincode;
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.InstalledPackages;
+import dev.grapevine.chaincode.lifecycle.ChannelDefinitions;
+import dev.grapevine.chaincode.proposal.EndorsingChannel;
+import dev.grapevine.chaincode.proposal.JoinedChannels;
+import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.simulator.Simulator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows which chaincodes can be invoked on this peer. A definition and its approval take a dozen reads, so the results are cached until the
+ * channel's state or the installed packages change. Safe from any thread.
+ */
+public final class InvokableChaincodes implements ChannelDefinitions {
+    /** What has been looked up in one revision of a channel's state, with these packages. */
+    private static final class Cache {
+        final Object revision;
+        final List<PackageId> installed;
+        final Map<String, InvokableChaincode> byName = new ConcurrentHashMap<>();
+        volatile @Nullable List<InvokableChaincode> all;
+
+        Cache(Object revision, List<PackageId> installed) {
+            this.revision = revision;
+            this.installed = installed;
+        }
+    }
+
+    private final String mspId;
+    private final JoinedChannels channels;
+    private final InstalledPackages packages;
+
+    /** A channel that has been left takes its entry with it. */
+    private final Map<EndorsingChannel, Cache> caches = new WeakHashMap<>();
+
+    /** @param mspId the organisation of this peer */
+    public InvokableChaincodes(String mspId, JoinedChannels channels, InstalledPackages packages) {
+        this.mspId = mspId;
+        this.channels = channels;
+        this.packages = packages;
+    }
+
+    /** As {@link InvokableChaincode#find}, with the same record in the transaction's results. */
+    InvokableChaincode find(String name, EndorsingChannel channel, Simulator simulator) {
+        Cache cache = cache(channel, simulator.moment().revision());
+        InvokableChaincode chaincode = cache.byName.get(name);
+        if (chaincode == null) {
+            chaincode = InvokableChaincode.find(name, simulator, channel.name(), mspId, cache.installed);
+            cache.byName.put(name, chaincode);
+        } else {
+            simulator.read(DefinitionKeys.NAMESPACE, DefinitionKeys.sequence(name));
+        }
+        return chaincode;
+    }
+
+    /** The chaincodes of a channel; none while its state is not known, since results on an old state would only fail later. */
+    public List<InvokableChaincode> in(EndorsingChannel channel) {
+        if (packages.ids().isEmpty()) {
+            return List.of();
+        }
+        try {
+            Cache cache = cache(channel, channel.revision());
+            List<InvokableChaincode> all = cache.all;
+            if (all == null) {
+                try (LedgerMoment moment = channel.moment()) {
+                    all = InvokableChaincode.all(moment, mspId, cache.installed);
+                }
+                cache.all = all;
+            }
+            return all;
+        } catch (IllegalStateException | EndorsementException noState) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public Map<String, List<InvokableChaincode>> invokable() {
+        Map<String, List<InvokableChaincode>> all = new TreeMap<>();
+        channels.all().forEach(channel -> all.put(channel.name(), in(channel)));
+        return all;
+    }
+
+    private synchronized Cache cache(EndorsingChannel channel, Object revision) {
+        List<PackageId> installed = packages.ids();
+        Cache last = caches.get(channel);
+        if (last == null || !last.revision.equals(revision) || !last.installed.equals(installed)) {
+            last = new Cache(revision, installed);
+            caches.put(channel, last);
+        }
+        return last;
+    }
+}

@@ -1,0 +1,37 @@
+package dev.grapevine.chaincode.install;
+
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.ledger.simulator.EndorsementException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Builds a package and then stores it, so that a failed build leaves no package behind.
+ *
+ * @param timeout how long the administrator waits; as on a Go peer, the installation goes on after that
+ */
+public record Installer(InstalledPackages packages, PackageBuilder builder, Duration timeout) {
+    /** Fails with an {@link EndorsementException}. An installed package can be installed again only to repeat a failed build. */
+    public CompletableFuture<Void> install(ChaincodePackage source) {
+        PackageId id = source.id();
+        if (packages.ids().contains(id) && !builder.hasFailed(id)) {
+            return CompletableFuture.failedFuture(
+                    new EndorsementException("chaincode already successfully installed (package ID '" + id + "')"));
+        }
+        return builder.build(source)
+                .exceptionally(failure -> {
+                    throw new EndorsementException("could not build chaincode: " + EndorsementException.text(failure));
+                })
+                .thenRun(() -> packages.add(source))
+                .copy()
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure instanceof TimeoutException
+                                ? new EndorsementException("timeout expired while executing transaction: the build of "
+                                        + id + " has not finished within chaincode.installTimeout. It goes on, and the"
+                                        + " package is installed if it succeeds")
+                                : failure));
+    }
+}

@@ -1,0 +1,31 @@
+package dev.grapevine.chaincode.launch;
+
+import java.time.Duration;
+
+/** The time before a failed chaincode is launched again: none after a first crash, then a second, doubling with every failure. */
+final class Backoff {
+    static final Duration LONGEST = Duration.ofMinutes(1);
+
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+
+    /** A chaincode that has run for this long is no longer in a crash loop. */
+    private static final Duration STABLE = Duration.ofMinutes(1);
+
+    private Duration last = Duration.ZERO;
+    private boolean crashed;
+
+    Duration afterCrash(Duration uptime, Duration longest) {
+        if (uptime.compareTo(STABLE) >= 0 || !crashed) {
+            crashed = true;
+            last = Duration.ZERO;
+            return last;
+        }
+        return afterFailure(longest);
+    }
+
+    Duration afterFailure(Duration longest) {
+        Duration doubled = last.isZero() ? SHORTEST : last.multipliedBy(2);
+        last = doubled.compareTo(longest) < 0 ? doubled : longest;
+        return last;
+    }
+}

@@ -1,0 +1,31 @@
+package dev.grapevine.chaincode.launch;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.install.ChaincodePackage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.SortedMap;
+
+/** A package that is ready to run. A build does not hold the package's bytes, which may be many. */
+@FunctionalInterface
+public interface Build {
+    /**
+     * Starts the chaincode, or connects to it. The previous instance has stopped by then.
+     *
+     * @throws IOException if nothing could be started; a {@link LaunchException} adds Fabric's words for clients
+     */
+    Instance start() throws IOException;
+
+    /** The index definitions and other files for the state database, by paths such as {@code statedb/couchdb/indexes/owner.json}. */
+    default SortedMap<String, ByteString> databaseFiles(ChaincodePackage source) throws IOException {
+        return source.databaseFiles();
+    }
+
+    /** Refuses a new package for a mistake that is tolerated in packages that are installed already. */
+    default void checkForInstallation(ChaincodePackage source) throws IOException {}
+
+    /** The longest backoff between two launches that no proposal has asked for. */
+    default Duration longestBackoff() {
+        return Backoff.LONGEST;
+    }
+}

@@ -1,0 +1,23 @@
+package dev.grapevine.chaincode.launch;
+
+import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import java.util.concurrent.CompletableFuture;
+
+/** One run of a chaincode: a connection to a service, a process or a container. Safe from any thread. */
+public interface Instance {
+    /** Completes when the chaincode has registered, and fails if it exits or disconnects before. After that only the stream counts. */
+    CompletableFuture<ChaincodeStream> ready();
+
+    /**
+     * Ends the stream, and then the chaincode if this peer has started it. Called once for every instance, even one that has failed.
+     *
+     * @param reason why the stream ends
+     * @return completes within a bounded time, when everything has been cleaned up
+     */
+    CompletableFuture<Void> stop(String reason);
+
+    /** The end of the chaincode's output, as far as it is not in the peer's log already. */
+    default String lastOutput() {
+        return "";
+    }
+}

@@ -1,0 +1,39 @@
+package dev.grapevine.chaincode.launch;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.ChaincodePackage;
+import dev.grapevine.chaincode.install.InstalledPackages;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.time.Scheduler;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/**
+ * What the launches of all packages of a peer share.
+ *
+ * @param loop on which the state of packages changes
+ * @param disk on which packages are read and launchers are called
+ * @param startTimeout how long a launch may take, including a build that is still missing
+ */
+public record LaunchContext(
+        Launcher launcher,
+        InstalledPackages packages,
+        Scheduler loop,
+        Executor disk,
+        Duration startTimeout,
+        Meters meters) {
+
+    /** Reads an installed package from the disk. */
+    ChaincodePackage read(PackageId id) {
+        try {
+            ByteString file =
+                    packages.file(id).orElseThrow(() -> new IOException("the package " + id + " is not installed"));
+            return ChaincodePackage.installed(id, file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.grapevine.chaincode.launch;
+
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.ChaincodePackage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The build of one package, which installations and launches share: there is one at a time. On the loop only. */
+final class PackageBuild {
+    /** A failure stands for so many times as long as its build took, so that proposals cannot keep a failing compiler busy. */
+    private static final int HOLD = 10;
+
+    private final PackageId id;
+    private final LaunchContext context;
+    private final Runnable changed;
+
+    /** In progress, finished or failed; null if none has been tried or the result has been dropped. */
+    private @Nullable CompletableFuture<Build> result;
+
+    private boolean failed;
+    private long heldUntil;
+
+    /** @param changed run when a build begins or ends */
+    PackageBuild(PackageId id, LaunchContext context, Runnable changed) {
+        this.id = id;
+        this.context = context;
+        this.changed = changed;
+    }
+
+    /** The build of the installed package. It completes on the loop, and fails with a {@link LaunchException}. */
+    CompletableFuture<Build> get() {
+        boolean expired = result != null
+                && result.isCompletedExceptionally()
+                && untilRetry().isZero();
+        return result == null || expired ? begin(() -> context.read(id)) : result;
+    }
+
+    /** The build of a package that an administrator is installing, for whom a failed build is repeated at once. */
+    CompletableFuture<Build> of(ChaincodePackage source) {
+        return result == null || result.isCompletedExceptionally() ? begin(() -> source) : result;
+    }
+
+    private CompletableFuture<Build> begin(Supplier<ChaincodePackage> source) {
+        CompletableFuture<Build> next = new CompletableFuture<>();
+        result = next;
+        long begun = context.loop().nanoTime();
+        CompletableFuture<?> unused = CompletableFuture.supplyAsync(source, context.disk())
+                .thenComposeAsync(this::build, context.disk())
+                .whenCompleteAsync(
+                        (build, failure) -> {
+                            long now = context.loop().nanoTime();
+                            failed = failure != null;
+                            heldUntil = now + HOLD * (now - begun);
+                            if (failure == null) {
+                                next.complete(build);
+                            } else {
+                                next.completeExceptionally(
+                                        LaunchException.of("error building chaincode: error building image", failure));
+                            }
+                            changed.run();
+                        },
+                        context.loop()::execute);
+        changed.run();
+        return next;
+    }
+
+    private CompletableFuture<Build> build(ChaincodePackage source) {
+        return context.launcher()
+                .build(source)
+                .thenApply(build -> build.orElseThrow(() -> new CompletionException(new IOException(
+                        "docker build failed: docker build is disabled, and no external builder accepts packages of type '"
+                                + source.type()
+                                + "'; set vm.endpoint or chaincode.externalBuilders, or run the chaincode"
+                                + " as a service"))));
+    }
+
+    /** Drops a finished build, so that the next launch finds out whether its image or directory is still there. */
+    void drop() {
+        if (result != null && result.isDone() && !failed) {
+            result = null;
+        }
+    }
+
+    boolean isInProgress() {
+        return result != null && !result.isDone();
+    }
+
+    boolean hasFailed() {
+        return failed;
+    }
+
+    /** How long the last failure still stands. */
+    Duration untilRetry() {
+        return Duration.ofNanos(failed ? Math.max(0, heldUntil - context.loop().nanoTime()) : 0);
+    }
+}

@@ -1,0 +1,295 @@
+package dev.grapevine.chaincode.launch;
+
+import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.launch.LaunchStatus.Phase;
+import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.time.Scheduler;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The state machine of one package, with the states of {@link Phase}. A package has one launch at a time, and a launch starts its instance only
+ * when the previous instance has stopped. A package that a channel uses is launched again after a backoff; a proposal does not wait for that.
+ * On the loop only, except for {@link #stream} and {@link #status}.
+ */
+final class PackageRunner {
+    private static final Logger log = LoggerFactory.getLogger(PackageRunner.class);
+
+    /** Time for proposals that have just looked up the previous definition to begin their transactions. */
+    private static final Duration LINGER = Duration.ofSeconds(1);
+
+    private static final String UNUSED = "no channel uses the package";
+    private static final String STALLED = "the chaincode has not answered its last transaction within"
+            + " chaincode.executetimeout; see its log, and restart it if it hangs";
+
+    /** One attempt to run the chaincode, from the build to the end of its stream. */
+    private final class Launch {
+        final CompletableFuture<ChaincodeStream> ready = new CompletableFuture<>();
+        final long begun = loop.nanoTime();
+        final Scheduler.Timer timeout = loop.schedule(context.startTimeout(), () -> timedOut(this));
+        Duration longestBackoff = Backoff.LONGEST;
+        boolean awaited;
+
+        @Nullable
+        CompletableFuture<Instance> instance;
+    }
+
+    private final PackageId id;
+    private final LaunchContext context;
+    private final Scheduler loop;
+    private final PackageBuild build;
+
+    private @Nullable Launch launch;
+    private Backoff backoff = new Backoff();
+    private Scheduler.@Nullable Timer retry;
+    private CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
+    private boolean used;
+    private String failure = "";
+    private long runningSince;
+
+    private volatile @Nullable ChaincodeStream stream;
+    private volatile LaunchStatus status = LaunchStatus.STOPPED;
+
+    PackageRunner(PackageId id, LaunchContext context) {
+        this.id = id;
+        this.context = context;
+        this.loop = context.loop();
+        this.build = new PackageBuild(id, context, this::publish);
+    }
+
+    PackageBuild build() {
+        return build;
+    }
+
+    /** The open stream; empty if the chaincode is not running. */
+    Optional<ChaincodeStream> stream() {
+        return Optional.ofNullable(stream).filter(ChaincodeStream::isOpen);
+    }
+
+    LaunchStatus status() {
+        return stream().filter(ChaincodeStream::isStalled).isPresent()
+                ? new LaunchStatus(Phase.RUNNING, STALLED, false)
+                : status;
+    }
+
+    /** The stream for a proposal. It fails with an {@link EndorsementException}. */
+    CompletableFuture<ChaincodeStream> open() {
+        if (launch != null && stream != null && !stream.isOpen()) {
+            disconnected(launch, stream.ended().getNow(""));
+        }
+        Launch current = launch == null ? begin() : launch;
+        current.awaited = true;
+        return current.ready;
+    }
+
+    /** Launches the package when a channel begins to use it, and stops it when none does and its transactions have ended. */
+    void use(boolean byAnyChannel) {
+        used = byAnyChannel;
+        Launch current = launch;
+        if (used && current == null && retry == null) {
+            begin();
+        } else if (!used && current != null) {
+            loop.schedule(LINGER, () -> release(current));
+        } else if (!used) {
+            cancelRetry();
+        }
+    }
+
+    private void release(Launch unused) {
+        boolean busy = stream == null ? unused.awaited : !stream.isIdle();
+        if (!used && launch == unused && !busy) {
+            log.info("stopping chaincode {}: {}", id, UNUSED);
+            stop(UNUSED);
+        }
+    }
+
+    /** Ends the backoff, because the cause of the failures has probably been fixed. */
+    void retryNow() {
+        if (retry != null) {
+            begin();
+        }
+    }
+
+    void stop(String reason) {
+        used = false;
+        failure = "";
+        backoff = new Backoff();
+        cancelRetry();
+        if (launch != null) {
+            end(launch, new LaunchException("", reason));
+        }
+        publish();
+    }
+
+    /** Completes when all instances that have been told to stop are gone. */
+    CompletableFuture<Void> stopped() {
+        return stopped;
+    }
+
+    private Launch begin() {
+        cancelRetry();
+        Launch next = new Launch();
+        launch = next;
+        during(next, build.get(), (built, error) -> {
+            if (built == null) {
+                failed(next, error);
+                return;
+            }
+            next.longestBackoff = built.longestBackoff();
+            CompletableFuture<Instance> instance = stopped.thenApplyAsync(gone -> start(next, built), context.disk());
+            next.instance = instance;
+            during(next, instance.thenCompose(Instance::ready), (open, cause) -> {
+                if (open == null) {
+                    build.drop();
+                    failed(next, cause);
+                } else {
+                    registered(next, open);
+                }
+            });
+        });
+        publish();
+        return next;
+    }
+
+    /** Handles an outcome on the loop, unless the launch has ended meanwhile. */
+    private <T> void during(Launch current, CompletableFuture<T> outcome, BiConsumer<@Nullable T, Throwable> handler) {
+        CompletableFuture<T> unused = outcome.whenComplete((value, error) -> loop.execute(() -> {
+            if (launch == current) {
+                handler.accept(value, error);
+            }
+        }));
+    }
+
+    private static Instance start(Launch current, Build built) {
+        try {
+            if (current.ready.isDone()) {
+                throw new IOException("the launch has been abandoned");
+            }
+            return built.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void registered(Launch current, ChaincodeStream open) {
+        log.info("chaincode {} is connected", id);
+        current.timeout.cancel();
+        measure(current, true);
+        failure = "";
+        runningSince = loop.nanoTime();
+        connected(open);
+        current.ready.complete(open);
+        during(current, open.ended(), (reason, never) -> disconnected(current, String.valueOf(reason)));
+    }
+
+    private void timedOut(Launch current) {
+        context.meters()
+                .counter("chaincode_launch_timeouts", "chaincode", id.text())
+                .increment();
+        String reason = build.isInProgress()
+                ? "the build has not finished within chaincode.startuptimeout, and goes on"
+                : "the chaincode has not registered within chaincode.startuptimeout; see its log, and check that"
+                        + " the address of a service is that of a chaincode, or that a launched chaincode can reach"
+                        + " peer.chaincodeAddress";
+        failed(
+                current,
+                new LaunchException("timeout expired while starting chaincode " + id + " for transaction", reason));
+    }
+
+    private void failed(Launch current, Throwable error) {
+        LaunchException cause = LaunchException.of("error starting container: error starting container", error);
+        measure(current, false);
+        context.meters()
+                .counter("chaincode_launch_failures", "chaincode", id.text())
+                .increment();
+        Duration wait = backoff.afterFailure(current.longestBackoff);
+        recover(current, cause, wait.compareTo(build.untilRetry()) > 0 ? wait : build.untilRetry());
+    }
+
+    private void disconnected(Launch current, String reason) {
+        Duration uptime = Duration.ofNanos(loop.nanoTime() - runningSince);
+        recover(current, new LaunchException("", reason), backoff.afterCrash(uptime, current.longestBackoff));
+    }
+
+    private void recover(Launch current, LaunchException cause, Duration wait) {
+        // The log names a failure once, however often the launch is repeated.
+        boolean isNew = !cause.reason().equals(failure);
+        failure = cause.reason();
+        if (used) {
+            retry = loop.schedule(wait, this::begin);
+        }
+        end(current, cause);
+        if (isNew) {
+            log.warn("chaincode {} cannot be used: {}", id, Printable.lines(failure));
+            logOutput(current);
+        }
+    }
+
+    private void logOutput(Launch current) {
+        if (current.instance != null) {
+            CompletableFuture<Void> unused = current.instance.thenAcceptBoth(stopped, (instance, gone) -> {
+                if (!instance.lastOutput().isEmpty()) {
+                    log.warn("last output of chaincode {}:\n{}", id, Printable.lines(instance.lastOutput()));
+                }
+            });
+        }
+    }
+
+    private void end(Launch current, LaunchException cause) {
+        launch = null;
+        current.timeout.cancel();
+        connected(null);
+        current.ready.completeExceptionally(
+                new EndorsementException("could not launch chaincode " + id + ": " + cause.getMessage()));
+        if (current.instance != null) {
+            stopped = current.instance
+                    .thenComposeAsync(instance -> instance.stop(cause.reason()), context.disk())
+                    .exceptionally(neverStarted -> null);
+        }
+    }
+
+    private void cancelRetry() {
+        if (retry != null) {
+            retry.cancel();
+            retry = null;
+        }
+    }
+
+    private void measure(Launch current, boolean success) {
+        context.meters()
+                .histogram("chaincode_launch_duration", "chaincode", id.text(), "success", Boolean.toString(success))
+                .observe((loop.nanoTime() - current.begun) / 1e9);
+    }
+
+    private void publish() {
+        status = new LaunchStatus(phase(), failure, build.hasFailed());
+    }
+
+    private void connected(@Nullable ChaincodeStream open) {
+        stream = open;
+        context.meters().gauge("chaincode_connected", "chaincode", id.text()).set(open == null ? 0 : 1);
+        publish();
+    }
+
+    private Phase phase() {
+        if (stream != null) {
+            return Phase.RUNNING;
+        }
+        if (build.isInProgress()) {
+            return Phase.BUILDING;
+        }
+        if (launch != null) {
+            return Phase.LAUNCHING;
+        }
+        return failure.isEmpty() ? Phase.STOPPED : Phase.FAILED;
+    }
+}

@@ -1,0 +1,79 @@
+package dev.grapevine.chaincode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.chaincode.connection.ChaincodeDialer;
+import dev.grapevine.chaincode.conversation.FairLimit;
+import dev.grapevine.chaincode.conversation.Protocol;
+import dev.grapevine.chaincode.conversation.StreamSettings;
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.ChaincodePackage;
+import dev.grapevine.chaincode.install.Installer;
+import dev.grapevine.chaincode.install.PackageFolder;
+import dev.grapevine.chaincode.launch.LaunchContext;
+import dev.grapevine.chaincode.launch.Launcher;
+import dev.grapevine.chaincode.launch.Launches;
+import dev.grapevine.comm.grpc.NettyThreads;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.time.EventLoop;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** The threads and the package directory of a peer, for launchers that use real sockets and processes. */
+public final class TestHost implements AutoCloseable {
+    private static final NettyThreads NETWORK = NettyThreads.create(1);
+
+    public final FairLimit memory = new FairLimit(1 << 20, 1);
+    public final ExecutorService threads = Executors.newCachedThreadPool();
+    public final PackageFolder packages;
+    public Duration startTimeout = Duration.ofMinutes(1);
+    public Duration installTimeout = Duration.ofMinutes(1);
+
+    private final List<Throwable> bugs = new CopyOnWriteArrayList<>();
+    private final EventLoop loop = new EventLoop("test-loop", threads, bugs::add);
+    private final List<Launches> all = new ArrayList<>();
+
+    public TestHost(Path storage) throws IOException {
+        packages = new PackageFolder(storage.resolve("lifecycle/chaincodes"), () -> {});
+    }
+
+    public NettyThreads network() {
+        return NETWORK;
+    }
+
+    public StreamSettings streams() {
+        return new StreamSettings(Protocol.V3, memory, Meters.NONE);
+    }
+
+    public ChaincodeDialer dialer() {
+        return new ChaincodeDialer(NETWORK, streams());
+    }
+
+    /** The launches of a peer that has just started. They are stopped when this host is closed. */
+    public Launches launches(Launcher... launchers) {
+        Launches launches = new Launches(new LaunchContext(
+                Launcher.firstOf(List.of(launchers)), packages, loop, threads, startTimeout, Meters.NONE));
+        all.add(launches);
+        return launches;
+    }
+
+    public PackageId install(Launches launches, ChaincodePackage source) {
+        new Installer(packages, launches, installTimeout).install(source).join();
+        return source.id();
+    }
+
+    @Override
+    public void close() {
+        all.forEach(launches -> launches.stop().orTimeout(1, TimeUnit.MINUTES).join());
+        loop.close();
+        threads.shutdown();
+        assertThat(bugs).isEmpty();
+    }
+}
