@@ -68,6 +68,7 @@ public final class HandmadeChannel {
             .setChannelConfigPolicyReference("/Channel/Application/Endorsement")
             .build();
 
+    private final Block genesis;
     private final StateStore store;
     private final BlockValidator validator;
     private int nonce;
@@ -77,7 +78,7 @@ public final class HandmadeChannel {
     }
 
     public HandmadeChannel(StateStore store, StateDatabase database) {
-        Block genesis = GenesisBlock.of(ChannelProfile.of(
+        this.genesis = GenesisBlock.of(ChannelProfile.of(
                 NAME,
                 List.of(
                         ChannelProfile.Organisation.ofPeers("One", ORG1.mspConfig(ORG1.customaryMspId())),
@@ -186,6 +187,10 @@ public final class HandmadeChannel {
     /** The configuration in force. */
     public ChannelConfig config() {
         return validator.rules().config();
+    }
+
+    public Block genesis() {
+        return genesis;
     }
 
     public StateStore store() {

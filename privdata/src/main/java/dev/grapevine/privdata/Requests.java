@@ -193,11 +193,11 @@ final class Requests {
     private void conclude(Request request, Set<SetId> mentioned, Map<SetId, Receipt> receipts) {
         release(request);
         long now = context.scheduler().nanoTime();
-        boolean fruitful = receipts.containsValue(Receipt.TAKEN);
+        boolean fruitful = receipts.values().stream().anyMatch(Receipt::isSettled);
         request.link.pausedUntil = fruitful ? now : now + PAUSE;
         request.sets.forEach((name, want) -> {
             Receipt receipt = receipts.get(name);
-            if (receipt == Receipt.TAKEN) {
+            if (receipt != null && receipt.isSettled()) {
                 wants.remove(name);
                 context.observe("gossip_privdata_pull_duration", request.sent);
             } else if (fruitful && !mentioned.contains(name)) {

@@ -78,7 +78,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         this.state = state;
         this.scan = new MissingScan(tables, state);
         this.intake = new PrivateIntake(tables, state, height, scan);
-        this.writer = new PushWriter(tables.channel.name(), tables.chain::syncLog);
+        this.writer = new PushWriter(tables.channel.name(), tables.chain::laterSync);
         this.upkeep = new PrivateUpkeep(tables, state, scan, clock);
     }
 
@@ -91,6 +91,17 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
     @Override
     public void keepEndorsed(PrivateWriteSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
         writer.add(() -> intake.push(set, SELF, true), true, done);
+    }
+
+    /** As {@link #keepEndorsed}, for the transient store of a Go peer that ran here before. No quota applies to these sets. */
+    public void keepImported(
+            List<PrivateWriteSet> sets, BiConsumer<@Nullable List<Verdict<Kept>>, @Nullable Throwable> done) {
+        writer.add(
+                () -> sets.stream()
+                        .map(set -> intake.push(set, TransientStore.IMPORTED, true))
+                        .toList(),
+                true,
+                done);
     }
 
     @Override
@@ -260,6 +271,11 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
     @Override
     public List<MissingCount> missingCounts() {
         return tables.counts.list();
+    }
+
+    /** Whether the list of missing sets is complete. It is not while old blocks are scanned, as after joining a collection. */
+    public boolean hasListedAllMissing() {
+        return state.get().store().betweenCommits(scan::isDone);
     }
 
     @Override

@@ -60,8 +60,19 @@ final class MissingScan {
 
     /** Whether the note of a set is complete. Those of a snapshot gather their keys until the scan ends. */
     Predicate<SetId> complete() {
-        boolean done = Arrays.equals(position(), DONE);
+        boolean done = isDone();
         return set -> done || set.place().block() >= tables.chain.base().height();
+    }
+
+    /** Whether the scan is over, so that every set which this peer lacks has its note. */
+    boolean isDone() {
+        return Arrays.equals(position(), DONE);
+    }
+
+    /** Whether a set of a committed block has a note by now, if it is missing. */
+    boolean hasPassed(SetId set) {
+        byte[] position = position();
+        return position != null && (Arrays.equals(position, DONE) || set.block() >= Keys.number(position));
     }
 
     /** Does a piece of the scan; false if nothing was left to do. */

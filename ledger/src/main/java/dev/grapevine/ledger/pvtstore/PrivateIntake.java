@@ -58,7 +58,7 @@ final class PrivateIntake {
         this.scan = scan;
     }
 
-    /** @param endorsed whether this peer has made the set itself */
+    /** @param endorsed whether this peer, or the Go peer before it, may have made the set itself */
     Verdict<Kept> push(PrivateWriteSet set, ByteString sender, boolean endorsed) {
         CurrentState now = state.get();
         if (now.obstacle() != null) {
@@ -155,7 +155,7 @@ final class PrivateIntake {
         }
         return offered == null
                 ? tables.pushed.has(expected.transaction(), id.collection(), expected.hash())
-                : offer(now, id, expected, List.of(offered), sender) == Receipt.TAKEN;
+                : offer(now, id, expected, List.of(offered), sender).isSettled();
     }
 
     /** The hash of a set whose block is verified and not committed. From any thread. */
@@ -204,9 +204,11 @@ final class PrivateIntake {
     /** Hashes and parses outside the lock, so that no commit waits for a large set; only a purge in between makes that count for nothing. */
     private Receipt applyLate(CurrentState now, SetId id, List<ByteString> payloads) {
         while (true) {
+            // In this order, since the scan may note the set between the two reads.
+            boolean scanned = scan.hasPassed(id);
             Optional<MissingNote> note = tables.note(id);
             if (note.isEmpty()) {
-                return Receipt.TAKEN;
+                return scanned || tables.set(id).isPresent() ? Receipt.NOT_NEEDED : Receipt.TOO_EARLY;
             }
             if (!scan.complete().test(id)) {
                 return Receipt.TOO_EARLY;

@@ -66,7 +66,8 @@ public final class ReplayedPrivateData implements AutoCloseable {
         CurrentState state = new CurrentState(store, config, null);
         PrivateIntake intake =
                 new PrivateIntake(tables, () -> state, state::height, new MissingScan(tables, () -> state));
-        return intake.offer(set, List.of(bytes), ByteString.EMPTY) == Receipt.TAKEN;
+        return state.isCommitted(set.block())
+                && intake.offer(set, List.of(bytes), ByteString.EMPTY) != Receipt.MISMATCH;
     }
 
     /** The changes that the last block has made to the private state, expiries included. */

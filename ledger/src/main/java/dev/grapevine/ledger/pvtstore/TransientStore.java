@@ -32,6 +32,9 @@ import org.rocksdb.WriteBatch;
  * <p>One thread adds, another removes, any may read.
  */
 final class TransientStore {
+    /** The sender of the sets that are imported from a Go peer. They have no quota, and take no room from other senders. */
+    static final ByteString IMPORTED = ByteString.copyFromUtf8("the Go peer");
+
     private static final long MAX_BYTES = 512L << 20;
     private static final long MAX_BYTES_OF_SENDER = 64L << 20;
     /** The least that a set is charged, since each takes room in indexes too. */
@@ -95,8 +98,7 @@ final class TransientStore {
         if (chain.use(open -> open.db().get(open.of(Table.TRANSIENT), key)) != null) {
             return Verdict.accepted(false);
         }
-        if (all.get() + note.charge() > MAX_BYTES
-                || bySender.getOrDefault(sender, 0L) + note.charge() > MAX_BYTES_OF_SENDER) {
+        if (!sender.equals(IMPORTED) && !hasRoom(note)) {
             return Verdict.rejected(
                     "transient-store-full",
                     "too much private data waits for its transactions here, or too much of this sender's");
@@ -112,6 +114,11 @@ final class TransientStore {
         });
         charge(note, 1);
         return Verdict.accepted(true);
+    }
+
+    private boolean hasRoom(Note note) {
+        return all.get() - bySender.getOrDefault(IMPORTED, 0L) + note.charge() <= MAX_BYTES
+                && bySender.getOrDefault(note.sender(), 0L) + note.charge() <= MAX_BYTES_OF_SENDER;
     }
 
     /**

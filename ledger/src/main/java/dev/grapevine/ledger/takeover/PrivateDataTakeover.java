@@ -3,6 +3,7 @@ package dev.grapevine.ledger.takeover;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -15,9 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -25,20 +28,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * Offers a ledger the private data that a Go peer has left, once the blocks that were taken over are validated. The ledger checks each set as it
- * checks those of other peers, so overwritten, expired and purged entries of the Go peer's databases do no harm.
+ * Imports the private data that a Go peer has left, once the blocks that were taken over are validated and the ledger has listed all sets that
+ * it lacks. The ledger checks each set as it checks those of other peers, so overwritten, expired and purged entries of the Go peer's databases
+ * do no harm.
  */
 public final class PrivateDataTakeover {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateDataTakeover.class);
     private static final Duration LOOK = Duration.ofMillis(200);
-    /** Sets from before a snapshot are refused until the ledger has listed them. */
-    private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final Duration AFTER_WRITE_FAILURE = Duration.ofSeconds(10);
 
     private static final int BATCH_BYTES = 4 << 20;
     private static final int BATCH_SETS = 1000;
-    private static final ByteString SENDER = ByteString.copyFromUtf8("the Go peer");
 
     private final GoPeerFolder goPeer;
     private final RocksLedger ledger;
@@ -46,96 +49,160 @@ public final class PrivateDataTakeover {
     private final Scheduler loop;
     private final Executor disk;
     private final long takenOver;
-    private final Map<SetId, List<ByteString>> batch = new HashMap<>();
+    private final CompletableFuture<Summary> result = new CompletableFuture<>();
+    private final Map<SetId, List<ByteString>> committedBatch = new HashMap<>();
+    private final List<PrivateWriteSet> uncommittedBatch = new ArrayList<>();
     private long batchBytes;
+    private long committed;
+    private long uncommitted;
     private boolean tooEarly;
 
-    private PrivateDataTakeover(
-            GoPeerFolder goPeer, RocksLedger ledger, ChannelPrivateData privateData, Scheduler loop, Executor disk) {
+    /**
+     * Numbers of private write sets at the end of a takeover.
+     *
+     * @param committed imported for committed transactions
+     * @param uncommitted imported into the transient store
+     * @param missing still missing here, since the Go peer has no matching bytes either
+     */
+    public record Summary(long committed, long uncommitted, long missing) {}
+
+    private PrivateDataTakeover(GoPeerFolder goPeer, RocksLedger ledger, Scheduler loop, Executor disk) {
         this.goPeer = goPeer;
         this.ledger = ledger;
-        this.privateData = privateData;
+        this.privateData = ledger.privateData().orElseThrow();
         this.loop = loop;
         this.disk = disk;
         this.takenOver = ledger.chain().height();
     }
 
     /**
-     * Begins in the background, if a Go peer has had the channel in this folder. Ends by itself when the ledger is closed.
+     * Begins in the background, if a Go peer has had the channel in this directory, and logs how the import ends.
      *
-     * @param disk may block
+     * @param disk runs tasks that wait for the disk and for the ledger
+     * @return fails if the import cannot be finished or the ledger is closed
      */
-    public static void start(Path folder, RocksLedger ledger, Scheduler loop, Executor disk) {
+    public static CompletableFuture<Summary> start(Path folder, RocksLedger ledger, Scheduler loop, Executor disk) {
         GoPeerFolder goPeer = new GoPeerFolder(folder);
-        if (goPeer.has(ledger.channel())) {
-            ledger.privateData()
-                    .map(privateData -> new PrivateDataTakeover(goPeer, ledger, privateData, loop, disk))
-                    .ifPresent(takeover -> loop.execute(takeover::whenValidated));
+        if (!goPeer.has(ledger.channel()) || ledger.privateData().isEmpty()) {
+            return CompletableFuture.completedFuture(new Summary(0, 0, 0));
         }
+        PrivateDataTakeover takeover = new PrivateDataTakeover(goPeer, ledger, loop, disk);
+        takeover.attemptAfter(Duration.ZERO);
+        return takeover.result;
     }
 
-    private void whenValidated() {
-        if (ledger.isClosed() || ledger.obstacle().isPresent()) {
-            return;
-        }
-        if (ledger.validatedHeight() < takenOver) {
-            loop.schedule(LOOK, this::whenValidated);
-        } else {
-            disk.execute(this::offerAll);
-        }
+    private void attemptAfter(Duration pause) {
+        loop.execute(() -> loop.schedule(pause, () -> disk.execute(this::attempt)));
     }
 
-    private void offerAll() {
-        tooEarly = false;
+    private void attempt() {
         try {
-            takeUncommittedOnce();
-            if (ledger.chain().first() > 0 || !privateData.missingCounts().isEmpty()) {
-                goPeer.readCommittedSets(ledger.channel(), this::add);
-                offerBatch();
+            Optional<String> obstacle = ledger.obstacle();
+            if (obstacle.isPresent()) {
+                giveUp(new IllegalStateException(obstacle.get()));
+            } else if (isReady() && importAll()) {
+                finish();
+            } else {
+                attemptAfter(LOOK);
             }
         } catch (IOException | RuntimeException e) {
-            if (!ledger.isClosed()) {
-                LOG.warn(
-                        "no more of the Go peer's private data of channel {} is taken over: {}. The rest is asked of other peers",
-                        ledger.channel(),
-                        Printable.reason(e));
+            if (ledger.writeFailure().isPresent()) {
+                attemptAfter(AFTER_WRITE_FAILURE);
+            } else {
+                giveUp(e);
             }
-            return;
-        }
-        if (tooEarly) {
-            loop.execute(() -> loop.schedule(RETRY, this::whenValidated));
         }
     }
 
-    /** Pushed again at each start, a set that no transaction claims would never expire, and would outlive the purge of its key. */
-    private void takeUncommittedOnce() throws IOException {
+    private boolean isReady() {
+        return ledger.validatedHeight() >= takenOver && privateData.hasListedAllMissing();
+    }
+
+    /** Returns false if a new block has made this organisation a member of a collection meanwhile, so that more sets are needed. */
+    private boolean importAll() throws IOException {
+        tooEarly = false;
+        if (missing() > 0) {
+            goPeer.readCommittedSets(ledger.channel(), (id, set) -> {
+                committedBatch.computeIfAbsent(id, first -> new ArrayList<>()).add(set);
+                added(set);
+            });
+            writeBatch();
+        }
+        importUncommittedOnce();
+        return !tooEarly && isReady();
+    }
+
+    /** Imported again at each start, a set that no transaction claims would never expire, and would outlive the purge of its key. */
+    private void importUncommittedOnce() throws IOException {
         Path mark = goPeer.root()
                 .resolve("ledgers")
                 .resolve(ledger.channel().name())
                 .resolve("transient-store-taken");
         if (Files.notExists(mark)) {
-            goPeer.readUncommittedSets(ledger.channel(), this::push);
+            goPeer.readUncommittedSets(ledger.channel(), set -> {
+                uncommittedBatch.add(set);
+                added(set.writes());
+            });
+            writeBatch();
             Files.createFile(mark);
         }
     }
 
-    private void push(PrivateWriteSet set) {
-        PrivateDataTakeover.<Verdict<Kept>>await(done -> privateData.keep(set, SENDER, done));
-    }
-
-    private void add(SetId id, ByteString set) {
-        batch.computeIfAbsent(id, first -> new ArrayList<>()).add(set);
+    private void added(ByteString set) {
         batchBytes += set.size();
-        if (batchBytes >= BATCH_BYTES || batch.size() >= BATCH_SETS) {
-            offerBatch();
+        if (batchBytes >= BATCH_BYTES || committedBatch.size() + uncommittedBatch.size() >= BATCH_SETS) {
+            writeBatch();
         }
     }
 
-    private void offerBatch() {
-        Map<SetId, Receipt> receipts = await(done -> privateData.offer(Map.copyOf(batch), SENDER, done));
-        tooEarly |= receipts.containsValue(Receipt.TOO_EARLY);
-        batch.clear();
+    private void writeBatch() {
+        Map<SetId, List<ByteString>> offered = Map.copyOf(committedBatch);
+        List<PrivateWriteSet> pushed = List.copyOf(uncommittedBatch);
+        committedBatch.clear();
+        uncommittedBatch.clear();
         batchBytes = 0;
+        if (!offered.isEmpty()) {
+            Map<SetId, Receipt> receipts = await(done -> privateData.offer(offered, ByteString.EMPTY, done));
+            committed += Collections.frequency(receipts.values(), Receipt.TAKEN);
+            tooEarly |= receipts.containsValue(Receipt.TOO_EARLY);
+        }
+        if (!pushed.isEmpty()) {
+            List<Verdict<Kept>> verdicts = await(done -> privateData.keepImported(pushed, done));
+            uncommitted += verdicts.stream()
+                    .filter(verdict -> verdict.isAccepted() && verdict.value().fresh())
+                    .count();
+        }
+    }
+
+    private long missing() {
+        return privateData.missingCounts().stream()
+                .mapToLong(MissingCount::sets)
+                .sum();
+    }
+
+    private void finish() {
+        Summary summary = new Summary(committed, uncommitted, missing());
+        LOG.atLevel(summary.missing() == 0 ? Level.INFO : Level.WARN)
+                .log(
+                        "Private data takeover finished: channel={} importedCommitted={} importedUncommitted={} missing={}",
+                        ledger.channel(),
+                        summary.committed(),
+                        summary.uncommitted(),
+                        summary.missing());
+        result.complete(summary);
+    }
+
+    private void giveUp(Exception cause) {
+        if (!ledger.isClosed()) {
+            LOG.error(
+                    "Private data takeover failed: channel={} importedCommitted={} importedUncommitted={} reason={}. Keep the Go"
+                            + " peer's files; the next start tries again, and other peers are asked meanwhile",
+                    ledger.channel(),
+                    committed,
+                    uncommitted,
+                    Printable.reason(cause));
+        }
+        result.completeExceptionally(cause);
     }
 
     private static <T> T await(Consumer<BiConsumer<@Nullable T, @Nullable Throwable>> call) {

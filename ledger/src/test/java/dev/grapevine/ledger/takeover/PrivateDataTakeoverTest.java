@@ -1,0 +1,273 @@
+package dev.grapevine.ledger.takeover;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.Policies;
+import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.compose.DefinitionChanges;
+import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.Receipt;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.takeover.PrivateDataTakeover.Summary;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.time.EventLoop;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockData;
+import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
+import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
+import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
+import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
+import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A peer of Org1 imports the private data of the Go peer that it replaces. */
+class PrivateDataTakeoverTest {
+    private static final String ORG1 = "Org1MSP";
+    private static final String ORG2 = "Org2MSP";
+    private static final Space PRICES = new Space(copyFromUtf8("basic"), copyFromUtf8("prices"));
+
+    @TempDir
+    private Path folder;
+
+    private final HandmadeChannel channel = new HandmadeChannel();
+    private final EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
+    private final Map<ByteString, ByteString> committed = new HashMap<>();
+    private final Map<ByteString, ByteString> uncommitted = new HashMap<>();
+    private final CompletableFuture<Void> scanMayGoOn = new CompletableFuture<>();
+    private final CompletableFuture<Void> firstLook = new CompletableFuture<>();
+    private final Executor threads = task -> new Thread(() -> {
+                task.run();
+                firstLook.complete(null);
+            })
+            .start();
+    private LedgerDirectory ledgers;
+    private RocksLedger ledger;
+    private ChannelPrivateData data;
+    private int definitions;
+
+    @BeforeEach
+    void open() throws IOException {
+        Files.createDirectories(folder.resolve("ledgersData/chains/chains/handmade"));
+        ledgers = LedgerDirectory.open(folder.resolve("ledgers"), Meters.NONE);
+        ledgers.create(HandmadeChannel.NAME, channel.genesis().toByteString());
+        ledger = ledgers.open(
+                HandmadeChannel.NAME,
+                loop,
+                new ValidationSettings(
+                        StateDatabase.LEVELDB,
+                        SignatureProvider.fastest(),
+                        ForkJoinPool.commonPool(),
+                        new PrivateDataSettings(new MspId(ORG1), 1000)));
+        data = ledger.privateData().orElseThrow();
+    }
+
+    @AfterEach
+    void close() {
+        scanMayGoOn.complete(null);
+        ledger.close();
+        ledgers.close();
+        loop.close();
+    }
+
+    @Test
+    void importsTheOldSetsOfACollectionThatItsOrganisationJoinedLateHoweverSlowTheScanIs() throws IOException {
+        define(ORG2);
+        commit("early", true);
+        commit("lost", false);
+        holdTheScan();
+        define(ORG1, ORG2);
+        commit("late", true);
+
+        CompletableFuture<Summary> summary = takeOver();
+        firstLook.join();
+        scanMayGoOn.complete(null);
+
+        assertThat(summary.join()).isEqualTo(new Summary(2, 0, 1));
+        assertThat(Stream.of("early", "lost", "late")
+                        .filter(key -> data.value(PRICES, copyFromUtf8(key)).isPresent()))
+                .containsExactly("early", "late");
+    }
+
+    @Test
+    void aSetThatTheScanHasYetToListIsNotReportedAsTaken() {
+        define(ORG2);
+        Height place = commit("early", false);
+        holdTheScan();
+        define(ORG1, ORG2);
+
+        CompletableFuture<Map<SetId, Receipt>> receipts = new CompletableFuture<>();
+        data.offer(
+                Map.of(new SetId(place, PRICES), List.of(write("early", 10).toByteString())),
+                ByteString.EMPTY,
+                (result, failure) -> receipts.complete(result));
+
+        assertThat(receipts.join().values()).containsExactly(Receipt.TOO_EARLY);
+    }
+
+    @Test
+    void importsMoreUncommittedSetsThanAnotherPeerMayPushAndImportsThemOnce() throws IOException {
+        define(ORG1, ORG2);
+        List<String> transactions = List.of("t1", "t2", "t3", "t4", "t5");
+        transactions.forEach(transaction -> endorse(transaction, write(transaction, 13 << 20)));
+
+        assertThat(takeOver().join()).isEqualTo(new Summary(0, 5, 0));
+
+        assertThat(transactions).allMatch(this::isInTheTransientStore);
+        assertThat(PrivateDataTakeover.start(folder, ledger, loop, threads).join())
+                .isEqualTo(new Summary(0, 0, 0));
+    }
+
+    /** A Go peer that endorses for a collection of other organisations holds the only copy until a member asks for it. */
+    @Test
+    void importsUncommittedSetsOfOtherOrganisationsCollections() throws IOException {
+        define(ORG2);
+        endorse("foreign", write("key", 10));
+
+        assertThat(takeOver().join()).isEqualTo(new Summary(0, 1, 0));
+
+        assertThat(isInTheTransientStore("foreign")).isTrue();
+    }
+
+    private CompletableFuture<Summary> takeOver() throws IOException {
+        LevelDbLog.write(folder.resolve("ledgersData/pvtdataStore"), committed);
+        LevelDbLog.write(folder.resolve("transientstore"), uncommitted);
+        return PrivateDataTakeover.start(folder, ledger, loop, threads);
+    }
+
+    /** Occupies the thread that scans, which tells the listeners when the scan for another collection has ended. */
+    private void holdTheScan() {
+        CompletableFuture<Void> held = new CompletableFuture<>();
+        Runnable unused = data.listen(new PrivateDataListener() {
+            @Override
+            public void listChanged() {
+                if (Thread.currentThread().getName().startsWith("ledger-upkeep")) {
+                    held.complete(null);
+                    scanMayGoOn.join();
+                }
+            }
+        });
+        define("other", 1, List.of(ORG2));
+        define("other", 2, List.of(ORG1, ORG2));
+        held.join();
+    }
+
+    private void define(String... members) {
+        define("basic", ++definitions, List.of(members));
+    }
+
+    private void define(String chaincode, int sequence, List<String> members) {
+        CollectionPolicyConfig.Builder policy = CollectionPolicyConfig.newBuilder()
+                .setSignaturePolicy(SignaturePolicy.outOf(
+                        1,
+                        members.stream()
+                                .map(member -> SignaturePolicy.role(member, MSPRoleType.MEMBER))
+                                .toList()));
+        append(channel.endorsed(
+                DefinitionChanges.LIFECYCLE,
+                DefinitionChanges.define(
+                        chaincode,
+                        sequence,
+                        HandmadeChannel.MAJORITY.toByteString(),
+                        Policies.collections(Policies.collection("prices").setMemberOrgsPolicy(policy)))));
+    }
+
+    private static KVRWSet write(String key, int bytes) {
+        return KVRWSet.newBuilder()
+                .addWrites(KVWrite.newBuilder().setKey(key).setValue(ByteString.copyFrom(new byte[bytes])))
+                .build();
+    }
+
+    private static CollectionPvtReadWriteSet ofPrices(KVRWSet set) {
+        return CollectionPvtReadWriteSet.newBuilder()
+                .setCollectionName("prices")
+                .setRwset(set.toByteString())
+                .build();
+    }
+
+    private Height commit(String key, boolean goPeerHasIt) {
+        KVRWSet set = write(key, 10);
+        Height place =
+                append(channel.endorsed("basic", ChaincodeChanges.of("basic").writePrivate("prices", set)));
+        if (goPeerHasIt) {
+            committed.put(
+                    copyFromUtf8("handmade\0\2").concat(place.toBytes()).concat(copyFromUtf8("basic\0prices")),
+                    ofPrices(set).toByteString());
+        }
+        return place;
+    }
+
+    private void endorse(String transaction, KVRWSet set) {
+        TxPvtReadWriteSetWithConfigInfo.Builder entry = TxPvtReadWriteSetWithConfigInfo.newBuilder();
+        entry.getPvtRwsetBuilder().addNsPvtRwsetBuilder().setNamespace("basic").addCollectionPvtRwset(ofPrices(set));
+        uncommitted.put(
+                copyFromUtf8("handmade\0P\0" + transaction + "\0uuid"),
+                copyFromUtf8("\0").concat(entry.build().toByteString()));
+    }
+
+    private boolean isInTheTransientStore(String transaction) {
+        PvtDataDigest digest = PvtDataDigest.newBuilder()
+                .setTxId(transaction)
+                .setNamespace("basic")
+                .setCollection("prices")
+                .setBlockSeq(ledger.height())
+                .build();
+        return data.find(List.of(digest), members -> true, Long.MAX_VALUE).stream()
+                .anyMatch(element -> element.getPayloadCount() == 1);
+    }
+
+    private Height append(Envelope transaction) {
+        long number = ledger.height();
+        BlockData transactions =
+                BlockData.newBuilder().addData(transaction.toByteString()).build();
+        Block block = Block.newBuilder()
+                .setHeader(BlockHeader.newBuilder()
+                        .setNumber(number)
+                        .setPreviousHash(ledger.lastHash())
+                        .setDataHash(Sha256.of(transactions.getData(0))))
+                .setData(transactions)
+                .build();
+        CompletableFuture<Optional<Throwable>> appended = new CompletableFuture<>();
+        ledger.append(
+                new TestChain(HandmadeChannel.NAME).signed(block),
+                failure -> appended.complete(Optional.ofNullable(failure)));
+        assertThat(appended.join()).isEmpty();
+        while (ledger.validatedHeight() <= number) {
+            Thread.onSpinWait();
+        }
+        return Height.ofBlock(number);
+    }
+}
