@@ -10,7 +10,7 @@ public interface DataStorage {
     /** Returns the entries that were saved last, as far as they can be read. */
     List<DataEntries> load(Scope scope);
 
-    /** Replaces what was saved; throws nothing, since the other members have the data too. */
+    /** Replaces what was saved. After an unchecked exception the caller tries again later. */
     void save(Scope scope, List<DataEntries> entries);
 
     /** Returns the votes that were saved last; none if that never happened. Only this peer has them. */

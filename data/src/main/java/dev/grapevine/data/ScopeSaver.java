@@ -82,6 +82,7 @@ final class ScopeSaver {
                     busy = false;
                     if (failure != null) {
                         log.warn("the data of {} cannot be saved; the other members have it", scope, failure);
+                        changed |= !stopped;
                     }
                     arm();
                 });

@@ -144,6 +144,8 @@ public final class DataNetwork {
         /** Dead, which the others have not noticed. */
         boolean silent;
 
+        boolean diskFull;
+
         Peer(SigningIdentity identity, String name) {
             this.identity = identity;
             this.name = name;
@@ -196,6 +198,9 @@ public final class DataNetwork {
 
         @Override
         public void save(Scope scope, List<DataEntries> entries) {
+            if (diskFull) {
+                throw new UncheckedIOException(new IOException("No space left on device"));
+            }
             disks.put(identity.pkiId(), entries);
         }
 

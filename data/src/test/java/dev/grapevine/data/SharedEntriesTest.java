@@ -197,6 +197,23 @@ class SharedEntriesTest {
     }
 
     @Test
+    void aSaveThatFailsIsRepeatedWithoutAnotherChange() {
+        DataNetwork network = new DataNetwork(8, 1);
+        Peer peer = network.peers.get(0);
+        network.run(Duration.ofSeconds(1));
+        peer.diskFull = true;
+        peer.put("billing", "10.0.0.1:80");
+        network.run(Duration.ofMinutes(1));
+
+        peer.diskFull = false;
+        network.run(Duration.ofMinutes(1));
+        Peer again = network.crash(peer);
+        network.run(Duration.ofSeconds(1));
+
+        assertThat(again.map()).containsEntry("billing", "10.0.0.1:80");
+    }
+
+    @Test
     void aPeerThatStopsWhileItSavesAlsoSavesWhatCameMeanwhile() {
         DataNetwork network = new DataNetwork(8, 1);
         Peer peer = network.peers.get(0);

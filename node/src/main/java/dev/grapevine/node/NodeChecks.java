@@ -4,6 +4,7 @@ import dev.grapevine.node.health.BrokenInvariants;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.node.storage.FileDataStorage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The health checks of a running node. Safe from any thread; no answer takes longer than some seconds. */
-record NodeChecks(NodeWatch watch, PoolWatch pools, LoopCalls loop, ServerProbe server) {
+record NodeChecks(NodeWatch watch, PoolWatch pools, FileDataStorage sharedData, LoopCalls loop, ServerProbe server) {
     private static final Duration STUCK = Duration.ofSeconds(15);
 
     /** Clients should go elsewhere soon, whereas a restart is too much for a disk that pauses. */
@@ -29,7 +30,11 @@ record NodeChecks(NodeWatch watch, PoolWatch pools, LoopCalls loop, ServerProbe 
      */
     CompletableFuture<List<FailedCheck>> health(
             Optional<BrokenInvariants.Broken> broken, Supplier<List<FailedCheck>> more) {
-        return loop.call(() -> Stream.of(watch.failures(broken), pools.stalledFor(POOL_UNHEALTHY), more.get())
+        return loop.call(() -> Stream.of(
+                                watch.failures(broken),
+                                pools.stalledFor(POOL_UNHEALTHY),
+                                sharedData.failures(),
+                                more.get())
                         .flatMap(List::stream)
                         .toList())
                 .completeOnTimeout(

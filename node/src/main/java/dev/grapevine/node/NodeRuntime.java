@@ -129,7 +129,8 @@ public final class NodeRuntime<P extends NodeParts> {
         GrpcTransport transport = transport();
         P parts = assembly.build(this, transport);
         Member member = parts.member();
-        calls.await(() -> member.shareData(new FileDataStorage(options.storage())));
+        FileDataStorage sharedData = new FileDataStorage(options.storage());
+        calls.await(() -> member.shareData(sharedData));
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess(), (from, why) -> loop.execute(() -> member.refused(from, why)));
         // The port is taken at once; whoever calls has to wait until there is something to answer with.
@@ -151,7 +152,7 @@ public final class NodeRuntime<P extends NodeParts> {
         life.atEnd(() -> calls.await(member::stop));
         life.atEnd(() -> running = null);
         calls.await(() -> {
-            running = new Running<>(parts, server, new NodeChecks(watch, pools, calls, probe));
+            running = new Running<>(parts, server, new NodeChecks(watch, pools, sharedData, calls, probe));
             attached.forEach(each -> each.accept(parts));
             member.start();
         });

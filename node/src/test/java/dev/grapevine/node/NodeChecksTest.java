@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.node.storage.FileDataStorage;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.VirtualTime;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +46,7 @@ class NodeChecksTest {
             NodeChecks checks = new NodeChecks(
                     watch,
                     pools,
+                    new FileDataStorage(Path.of("unused")),
                     new LoopCalls(loop),
                     new ServerProbe(neverCalled, resources.network(), Optional.empty(), Duration.ZERO));
 

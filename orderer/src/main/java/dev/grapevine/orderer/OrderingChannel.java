@@ -19,6 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /** Orders one channel: first come, first served, in blocks cut by number, size and time. On the orderer's thread. */
 final class OrderingChannel {
+ private static final String STOPPED = "the orderer has stopped";
+
     private static final Logger log = LoggerFactory.getLogger(OrderingChannel.class);
 
     private final OrderedChain chain;
@@ -26,7 +28,7 @@ final class OrderingChannel {
     private final BatchCutter cutter = new BatchCutter();
     private final Scheduler thread;
     private final Alarm timeout;
-    private @Nullable String broken;
+    private boolean closed;
 
     OrderingChannel(OrderedChain chain, SigningIdentity self, Scheduler thread) {
         this.chain = chain;
@@ -42,7 +44,7 @@ final class OrderingChannel {
     /** Answers when the block of the envelope is on the disk, or at once if there will be none. */
     void order(Submission submission, Consumer<BroadcastResponse> answer) {
         Optional<BroadcastResponse> refusal =
-                broken == null ? submission.refusal(chain.rules(), thread.wallTime()) : Optional.of(brokenAnswer());
+                closed ? Optional.of(unavailable(STOPPED)) : submission.refusal(chain.rules(), thread.wallTime());
         PendingEnvelope pending = new PendingEnvelope(submission.entry(), submission.size(), answer);
         if (refusal.isPresent()) {
             answer.accept(refusal.get());
@@ -96,25 +98,24 @@ final class OrderingChannel {
         try {
             write.run();
         } catch (IOException e) {
-            // Whether the block is on the disk is unknown now; only opening the file anew can tell.
-            broken = "channel " + chain.rules().channel() + " cannot be written: " + e.getMessage()
-                    + ". See to the disk and restart the orderer";
-            log.error(broken, e);
-            answer = brokenAnswer();
+            // No client has seen the block, and the next one replaces whatever is on the disk under its number.
+            String why = "channel " + chain.rules().channel() + " cannot be written: " + e.getMessage();
+            log.error(why, e);
+            answer = unavailable(why);
         }
         for (PendingEnvelope transaction : batch) {
             transaction.done().accept(answer);
         }
     }
 
-    private BroadcastResponse brokenAnswer() {
-        return Responses.of(Status.SERVICE_UNAVAILABLE, new Rejection("broken", String.valueOf(broken)));
+    private static BroadcastResponse unavailable(String why) {
+        return Responses.of(Status.SERVICE_UNAVAILABLE, new Rejection("broken", why));
     }
 
     /** Refuses the envelopes that still wait for a block, since no more blocks will be cut. */
     void close() {
-        broken = "the orderer has stopped";
+        closed = true;
         timeout.cancel();
-        cutter.cut().forEach(waiting -> waiting.done().accept(brokenAnswer()));
+        cutter.cut().forEach(waiting -> waiting.done().accept(unavailable(STOPPED)));
     }
 }

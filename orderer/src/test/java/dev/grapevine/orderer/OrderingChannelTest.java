@@ -102,15 +102,18 @@ class OrderingChannelTest {
     }
 
     @Test
-    void aDiskThatFailsIsSaidAndNothingMoreIsOrdered() throws IOException {
+    void transactionsAreRefusedWhileTheDiskFailsAndOrderedOnceItWorksAgain() throws IOException {
         Files.delete(folder.resolve("blocks/0.block"));
         Files.delete(folder.resolve("blocks"));
 
         order("a");
         time.runFor(Duration.ofSeconds(1));
+        Files.createDirectory(folder.resolve("blocks"));
         order("b");
+        time.runFor(Duration.ofSeconds(1));
 
-        assertThat(answers).containsExactly(Status.SERVICE_UNAVAILABLE, Status.SERVICE_UNAVAILABLE);
+        assertThat(answers).containsExactly(Status.SERVICE_UNAVAILABLE, Status.SUCCESS);
+        assertThat(chain.height()).isEqualTo(2);
     }
 
     private void order(String content) {

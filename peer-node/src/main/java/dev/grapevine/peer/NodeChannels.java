@@ -272,7 +272,7 @@ final class NodeChannels implements ChannelAdministration {
                 () -> node.join(settings.value(), ledger, ledger.privateData().orElseThrow()));
         open.add(served);
         whenOpened.accept(served);
-        PrivateDataTakeover.start(options.node().storage(), ledger, loop, services);
+        var unused = PrivateDataTakeover.start(options.node().storage(), ledger, loop, control);
         return Verdict.accepted(channel);
     }
 
@@ -350,7 +350,11 @@ final class NodeChannels implements ChannelAdministration {
                         .ifPresent(why -> excluded.put(channel, why.toString())));
         Map<ChannelId, String> failed = new TreeMap<>(notTakenOver);
         failed.putAll(unjoined);
-        return new ChannelFaults(failed, open.unopened(), excluded);
+        Map<ChannelId, String> unwritable = new TreeMap<>();
+        open.all()
+                .forEach(
+                        channel -> channel.ledger().writeFailure().ifPresent(why -> unwritable.put(channel.id(), why)));
+        return new ChannelFaults(failed, open.unopened(), excluded, unwritable);
     }
 
     /** Those that are open, for whoever asks for something in them. */

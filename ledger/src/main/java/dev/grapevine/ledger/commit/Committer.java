@@ -4,7 +4,9 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.Tip;
 import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Printable;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +16,19 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The thread that writes one chain. The thread writes all queued blocks, syncs the log once and then reports the blocks: under load one sync
  * serves many blocks, without load a block waits for no other. When the queue is empty, the thread validates blocks that were only stored.
+ *
+ * <p>The thread also reopens the database after a failed write, whichever thread made it: once a second until that succeeds.
  */
 final class Committer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** More blocks than this under way is a fault of the caller, who is to keep few. */
     static final int MAX_QUEUED = 4096;
     /** A group ends here, so that the first of it does not wait long for its sync. */
@@ -28,6 +37,8 @@ final class Committer implements AutoCloseable {
     /** The blocks to be written; an empty entry has this thread look around. */
     private final BlockingQueue<Optional<Append>> queue = new LinkedBlockingQueue<>(MAX_QUEUED);
 
+    private final String channel;
+    private final ChannelDatabase database;
     private final Chain chain;
     private final BlockWriter writer;
     private final Runnable sync;
@@ -41,7 +52,14 @@ final class Committer implements AutoCloseable {
     /** Blocks below this were on the disk after its last error: they are given again, for nobody could say so. */
     private long recovered;
 
-    private @Nullable RuntimeException failure;
+    /** Whether a write has failed and the database has yet to be reopened. */
+    private boolean mustReopen;
+
+    private long nextReopening = System.nanoTime();
+    /** The failure before the last recovery, until blocks come in sequence again. Blocks that were in flight behind the lost ones fail with it. */
+    private @Nullable RuntimeException interruption;
+
+    private volatile @Nullable RuntimeException failure;
     private volatile boolean stopping;
 
     /**
@@ -51,12 +69,15 @@ final class Committer implements AutoCloseable {
      */
     Committer(
             String channel,
+            ChannelDatabase database,
             Chain chain,
             BlockWriter writer,
             Runnable sync,
             Runnable recovery,
             Meters meters,
             BiConsumer<Append, @Nullable Throwable> report) {
+        this.channel = channel;
+        this.database = database;
         this.chain = chain;
         this.writer = writer;
         this.sync = sync;
@@ -71,6 +92,7 @@ final class Committer implements AutoCloseable {
     }
 
     void start() {
+        database.onWriteFailure(this::wake);
         thread.start();
     }
 
@@ -82,7 +104,7 @@ final class Committer implements AutoCloseable {
     private void run() {
         try {
             while (!stopping || !queue.isEmpty()) {
-                if (queue.isEmpty() && failure == null && writer.isBehind()) {
+                if (queue.isEmpty() && failure().isEmpty() && writer.isBehind()) {
                     catchUp();
                 } else {
                     commit(nextGroup());
@@ -100,17 +122,18 @@ final class Committer implements AutoCloseable {
             while (size < GROUP_BYTES && queue.isEmpty() && writer.isBehind()) {
                 size += writer.catchUp();
             }
-            syncAll();
-            writer.publish();
+            if (syncAll()) {
+                writer.publish();
+            }
         } catch (RuntimeException e) {
-            failure = e;
+            fail(e);
         }
     }
 
     private List<Append> nextGroup() throws InterruptedException {
         List<Append> group = new ArrayList<>();
         int size = 0;
-        Optional<Append> next = queue.take();
+        Optional<Append> next = mustReopen ? queue.poll(RETRY_NANOS, TimeUnit.NANOSECONDS) : queue.take();
         while (next != null && next.isPresent()) {
             group.add(next.get());
             size += next.get().size();
@@ -121,9 +144,16 @@ final class Committer implements AutoCloseable {
 
     private void commit(List<Append> group) {
         long start = System.nanoTime();
-        if (!group.isEmpty() && mayRecover(group.get(0))) {
+        database.writeFailure().ifPresent(this::writeFailed);
+        boolean inSequence = !group.isEmpty() && group.get(0).block().number() <= chain.height();
+        if (inSequence ? hasDiskFailed() : mustReopen && !stopping && start - nextReopening >= 0) {
             recover();
         }
+        if (failure == null && interruption != null && !inSequence) {
+            group.forEach(stale -> report.accept(stale, interruption));
+            return;
+        }
+        interruption = null;
         int good = writeAll(group);
         if (good > 0 && syncAll()) {
             chain.advance(written);
@@ -137,10 +167,27 @@ final class Committer implements AutoCloseable {
         }
     }
 
-    /** After an error of the disk all that was under way fails, before it is given again from the first block on. */
-    private boolean mayRecover(Append next) {
-        return (failure instanceof LedgerException || failure instanceof UncheckedIOException)
-                && next.block().number() == chain.tip().height();
+    private void writeFailed(RuntimeException cause) {
+        if (failure == null) {
+            fail(cause);
+        }
+        mustReopen = hasDiskFailed();
+    }
+
+    private boolean hasDiskFailed() {
+        return failure instanceof LedgerException || failure instanceof UncheckedIOException;
+    }
+
+    private void fail(RuntimeException cause) {
+        if (failure == null) {
+            LOG.error("Ledger write failed: channel={} reason={}", channel, Printable.reason(cause));
+        }
+        failure = cause;
+    }
+
+    /** Why nothing is written at present; empty while writes succeed. From any thread. */
+    Optional<RuntimeException> failure() {
+        return Optional.ofNullable(failure).or(database::writeFailure);
     }
 
     private void recover() {
@@ -148,10 +195,15 @@ final class Committer implements AutoCloseable {
             recovery.run();
             written = chain.tip();
             recovered = written.height();
+            interruption = failure;
             failure = null;
+            mustReopen = false;
+            writer.publish();
+            LOG.info("Ledger writes resumed: channel={} height={}", channel, recovered);
         } catch (RuntimeException e) {
-            failure = e;
+            fail(e);
         }
+        nextReopening = System.nanoTime() + RETRY_NANOS;
     }
 
     private int writeAll(List<Append> group) {
@@ -162,7 +214,7 @@ final class Committer implements AutoCloseable {
                 good++;
             }
         } catch (RuntimeException e) {
-            failure = e;
+            fail(e);
         }
         return good;
     }
@@ -190,7 +242,7 @@ final class Committer implements AutoCloseable {
             syncs.increment();
             return true;
         } catch (RuntimeException e) {
-            failure = e;
+            fail(e);
             return false;
         }
     }

@@ -16,6 +16,7 @@ import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
 import java.util.List;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One channel's chain in RocksDB. As a {@link Ledger} it belongs to the loop; {@link #chain} is for readers on other threads.
  *
- * <p>After an error of the disk every append fails until the disk works again, which the next append finds out. A block that does not follow
+ * <p>After an error of the disk every write fails until the disk works again, which is tried once a second. A block that does not follow
  * ends the chain until the ledger is opened anew.
  */
 public final class RocksLedger implements Ledger, AutoCloseable {
@@ -83,7 +84,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
                 validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
         BlockWriter writer =
                 validation == null ? next -> store.write(next.block().block()) : validation;
-        this.committer = new Committer(channel.name(), chain, writer, sync, this::recover, meters, this::report);
+        this.committer = new Committer(channel.name(), store, chain, writer, sync, this::recover, meters, this::report);
         heightGauge.set((double) tip.height());
         validatedHeight.set((double) validatedHeight());
     }
@@ -217,6 +218,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     public Runnable onChange(Runnable listener) {
         changeListeners.add(listener);
         return () -> changeListeners.remove(listener);
+    }
+
+    /** Why the ledger takes neither blocks nor private data at present; empty while writes succeed. Does not block. */
+    public Optional<String> writeFailure() {
+        return committer.failure().map(Printable::reason);
     }
 
     /** Whether it has been closed: then nothing can be read any more. */

@@ -98,7 +98,8 @@ final class Validation implements BlockWriter {
     void recover(Runnable reopening) {
         state.reopen(reopening);
         judged = chain.judgedHeight();
-        decided.clear();
+        // The listener has yet to hear of the blocks that have reached the disk despite the failure.
+        decided.removeIf(block -> block.number() >= state.savepoint().height());
         validator = begin();
         backlog = new ValidationRun(validator, settings.workers());
     }

@@ -73,7 +73,7 @@ final class Erasure implements AutoCloseable {
         });
         removePushes(now);
         if (awaitReaders()) {
-            tables.chain.run(open -> {
+            tables.chain.writeFiles(open -> {
                 open.flush();
                 for (Table table : List.of(Table.TRANSIENT, Table.PRIVATE_SETS, Table.PRIVATE_KEYS)) {
                     open.db().compactRange(open.of(table), null, null, compaction);

@@ -71,6 +71,8 @@ public final class PrivateTables implements StateParticipant {
     @Override
     public void reopened() {
         count();
+        // A scan that the failure has interrupted resumes, and sets that could not be stored are pulled again.
+        tell(PrivateDataListener::listChanged);
     }
 
     private void count() {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class PushWriter implements AutoCloseable {
     private static final int IDLE_SECONDS = 10;
 
-    private final Runnable sync;
+    private final Supplier<Runnable> syncs;
     private final Queue<Write<?>> waiting = new ConcurrentLinkedQueue<>();
     private final ThreadPoolExecutor thread;
 
@@ -37,9 +37,9 @@ final class PushWriter implements AutoCloseable {
         }
     }
 
-    /** @param sync makes written data durable */
-    PushWriter(String channel, Runnable sync) {
-        this.sync = sync;
+    /** @param syncs asked before a group of writes for what makes that group durable */
+    PushWriter(String channel, Supplier<Runnable> syncs) {
+        this.syncs = syncs;
         this.thread = threadOnDemand("ledger-pushes-" + channel);
     }
 
@@ -78,13 +78,14 @@ final class PushWriter implements AutoCloseable {
         for (Write<?> next = waiting.poll(); next != null; next = waiting.poll()) {
             group.add(next);
         }
+        Runnable sync = syncs.get();
         List<Consumer<@Nullable Throwable>> reports =
                 group.stream().map(Write::run).toList();
-        Throwable failure = group.stream().anyMatch(Write::durable) ? sync() : null;
+        Throwable failure = group.stream().anyMatch(Write::durable) ? attempt(sync) : null;
         reports.forEach(report -> report.accept(failure));
     }
 
-    private @Nullable Throwable sync() {
+    private static @Nullable Throwable attempt(Runnable sync) {
         try {
             sync.run();
             return null;

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -35,6 +38,9 @@ public abstract class ChannelDatabase implements AutoCloseable {
     private @Nullable RocksTables tables;
 
     private final HeightMark mark;
+    private final AtomicReference<@Nullable RuntimeException> writeFailure = new AtomicReference<>();
+    private volatile Runnable onWriteFailure = () -> {};
+    private final AtomicInteger reopenings = new AtomicInteger();
     private boolean closed;
 
     protected ChannelDatabase(ChannelId channel, Path folder) {
@@ -83,7 +89,9 @@ public abstract class ChannelDatabase implements AutoCloseable {
                     throw closedFault();
                 }
                 closeFiles();
+                reopenings.incrementAndGet();
                 openTables();
+                writeFailure.set(null);
             } finally {
                 exclusive.unlock();
             }
@@ -210,14 +218,40 @@ public abstract class ChannelDatabase implements AutoCloseable {
             try (WriteBatch batch = new WriteBatch();
                     WriteOptions unsynced = new WriteOptions()) {
                 change.put(open, batch);
-                open.db().write(unsynced, batch);
-                if (batch.getDataSize() >= LARGE_BATCH_BYTES) {
-                    open.writeTables(true);
-                }
+                writeFiles(same -> {
+                    open.db().write(unsynced, batch);
+                    if (batch.getDataSize() >= LARGE_BATCH_BYTES) {
+                        open.writeTables(true);
+                    }
+                });
             } finally {
                 writers.release();
             }
         });
+    }
+
+    /** Runs an action that writes to the database's files. If it fails, that is the {@link #writeFailure}. */
+    public final void writeFiles(Action action) {
+        try (Hold hold = hold()) {
+            try {
+                hold.run(action);
+            } catch (LedgerException | UncheckedIOException e) {
+                if (writeFailure.compareAndSet(null, e)) {
+                    onWriteFailure.run();
+                }
+                throw e;
+            }
+        }
+    }
+
+    /** The first failure of any thread's write. RocksDB takes no more writes after it, until {@link #reopen} succeeds. */
+    public final Optional<RuntimeException> writeFailure() {
+        return Optional.ofNullable(writeFailure.get());
+    }
+
+    /** Sets the one listener that is run, on the writer's thread, when there is a new {@link #writeFailure}. */
+    public final void onWriteFailure(Runnable listener) {
+        onWriteFailure = listener;
     }
 
     /** Where it is kept which snapshots are asked for. */
@@ -245,16 +279,29 @@ public abstract class ChannelDatabase implements AutoCloseable {
     /** Syncs the log, and notes the height of the chain that is durable then. */
     protected final void sync(long height) {
         syncLog();
-        mark.write(height);
+        writeFiles(open -> mark.write(height));
         run(RocksTables::shareFiles);
     }
 
-    /** As {@link #sync()}, for what is no block. From any thread. */
-    public final void syncLog() {
-        run(open -> {
+    private void syncLog() {
+        writeFiles(open -> {
             open.db().flushWal(true);
             open.shareMemory();
         });
+    }
+
+    /**
+     * Returns what makes the writes durable that follow this call and are no blocks. It fails if the database is reopened in between, since a
+     * reopening drops the writes that were not synced. From any thread.
+     */
+    public final Runnable laterSync() {
+        int before = reopenings.get();
+        return () -> {
+            syncLog();
+            if (reopenings.get() != before) {
+                throw new IllegalStateException("the ledger of channel " + channel + " was reopened during the write");
+            }
+        };
     }
 
     public LedgerException damaged(String what, @Nullable Throwable cause) {

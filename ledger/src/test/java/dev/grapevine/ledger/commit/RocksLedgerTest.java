@@ -181,17 +181,38 @@ class RocksLedgerTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    void aBlockThatWasInFlightBehindAFailedOneDoesNotEndTheChainAfterTheRecovery() throws Exception {
+        List<VerifiedBlock> three = following(3);
+        Path height = ChannelFolders.heightMark(root.resolve(TestChain.CHANNEL.name() + "/chain"));
+        Files.delete(height);
+        Files.createSymbolicLink(height, FULL);
+        assertThatThrownBy(() -> append(three.get(0))).cause().hasMessageContaining("No space left");
+        Files.delete(height);
+        while (ledger.writeFailure().isPresent() && !Thread.currentThread().isInterrupted()) {
+            Thread.onSpinWait();
+        }
+
+        assertThatThrownBy(() -> append(three.get(2))).cause().hasMessageContaining("No space left");
+
+        for (VerifiedBlock block : three) {
+            append(block);
+        }
+        assertThat(ledger.height()).isEqualTo(4);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
     void goesOnAnsweringWhileTheDiskHasNoRoomForItsLogs() throws Exception {
         VerifiedBlock block = following(1).get(0);
         Path chain = root.resolve(TestChain.CHANNEL.name()).resolve("chain");
         Path height = ChannelFolders.heightMark(chain);
+        Path log = chain.resolve("000001.log");
+        try (RandomAccessFile sparse = new RandomAccessFile(log.toFile(), "rw")) {
+            sparse.setLength(Files.getFileStore(chain).getTotalSpace());
+        }
         Files.delete(height);
         Files.createSymbolicLink(height, FULL);
         assertThatThrownBy(() -> append(block)).cause().hasMessageContaining("No space left");
-        Path log = chain.resolve("000001.log");
-        try (RandomAccessFile sparse = new RandomAccessFile(log.toFile(), "rw")) {
-            sparse.setLength(Files.getFileStore(chain).getUsableSpace());
-        }
 
         assertThatThrownBy(() -> append(block))
                 .cause()

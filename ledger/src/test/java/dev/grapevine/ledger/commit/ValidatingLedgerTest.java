@@ -10,6 +10,7 @@ import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyedEntry;
@@ -21,6 +22,7 @@ import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.time.EventLoop;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
@@ -36,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,6 +105,36 @@ class ValidatingLedgerTest {
                 Thread.onSpinWait();
             }
         });
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void resumesTheValidationOfStoredBlocksWithoutANewBlockOnceTheDiskWorksAgain() throws Exception {
+        open(null);
+        append(RECORDED.subList(1, 10));
+        ledger.close();
+        Path height = ChannelFolders.heightMark(root.resolve(RecordedChain.CHANNEL.name() + "/chain"));
+        Files.delete(height);
+        Files.createSymbolicLink(height, Path.of("/dev/full"));
+
+        open(SETTINGS);
+        while (ledger.writeFailure().isEmpty() && !Thread.currentThread().isInterrupted()) {
+            Thread.onSpinWait();
+        }
+        assertThat(ledger.writeFailure()).get().asString().contains("No space left");
+        assertThat(ledger.settledHeight()).isZero();
+
+        CompletableFuture<Void> settled = new CompletableFuture<>();
+        ledger.onChange(() -> {
+            if (ledger.settledHeight() == 10) {
+                settled.complete(null);
+            }
+        });
+        Files.delete(height);
+        settled.get(1, TimeUnit.MINUTES);
+        assertThat(validated)
+                .extracting(ValidatedBlock::number)
+                .containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L);
     }
 
     @Test

@@ -51,7 +51,7 @@ class DatabaseMemoryTest {
         try {
             for (BlockStore chain : chains) {
                 put(chain, 15 * MIB);
-                chain.syncLog();
+                chain.laterSync().run();
             }
 
             assertThat(chains.stream()

@@ -3,17 +3,24 @@ package dev.grapevine.node.storage;
 import com.google.protobuf.ByteString;
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.data.Scope;
+import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +32,13 @@ public final class FileDataStorage implements DataStorage {
     private static final Logger log = LoggerFactory.getLogger(FileDataStorage.class);
     private static final int DIGITS = 16;
 
+    /** A write that is never repeated, because its channel was left or no lease is asked for, is reported this long. */
+    private static final Duration REPORTED = Duration.ofMinutes(2);
+
     private final Path folder;
+    private final Map<DurableFile, Failure> failures = new ConcurrentHashMap<>();
+
+    private record Failure(Instant at, String reason) {}
 
     public FileDataStorage(Path folder) {
         this.folder = folder;
@@ -57,9 +70,9 @@ public final class FileDataStorage implements DataStorage {
             for (DataEntries each : entries) {
                 each.writeDelimitedTo(output);
             }
-            file(scope).replace(output.toByteArray());
+            replace(file(scope), output.toByteArray());
         } catch (IOException e) {
-            log.warn("cannot keep the data of {} in {}", scope, file(scope), e);
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -74,6 +87,28 @@ public final class FileDataStorage implements DataStorage {
 
     @Override
     public void saveVotes(LeaseVotes saved) throws IOException {
-        votes().replace(saved.toByteArray());
+        replace(votes(), saved.toByteArray());
+    }
+
+    private void replace(DurableFile file, byte[] content) throws IOException {
+        try {
+            file.replace(content);
+            failures.remove(file);
+        } catch (IOException e) {
+            failures.put(file, new Failure(Instant.now(), Printable.reason(e)));
+            throw e;
+        }
+    }
+
+    /** The files whose latest write has failed. From any thread. */
+    public List<FailedCheck> failures() {
+        failures.values().removeIf(failure -> failure.at().plus(REPORTED).isBefore(Instant.now()));
+        return failures.entrySet().stream()
+                .map(failed -> new FailedCheck(
+                        "shared data",
+                        "cannot be written to " + failed.getKey() + ": "
+                                + failed.getValue().reason(),
+                        "This node resumes writing by itself once the disk works again."))
+                .toList();
     }
 }

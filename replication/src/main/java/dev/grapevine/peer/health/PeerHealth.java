@@ -30,6 +30,10 @@ public final class PeerHealth {
                                 faults.excluded(),
                                 "keeps this peer out by its configuration: ",
                                 "Have the channel's administrators change that, or leave the channel."),
+                        each(
+                                faults.unwritable(),
+                                "cannot be written: ",
+                                "This peer resumes writing by itself within seconds once the disk works again."),
                         channels.stream().flatMap(channel -> judge(channel).stream()))
                 .flatMap(failures -> failures)
                 .toList();

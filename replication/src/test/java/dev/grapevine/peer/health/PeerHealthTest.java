@@ -35,9 +35,10 @@ class PeerHealthTest {
     void namesChannelsThatDoNotRun() {
         Map<ChannelId, String> lab = Map.of(LAB, "why");
 
-        assertThat(reason(new ChannelFaults(lab, Map.of(), Map.of()))).isEqualTo("could not be joined: why");
-        assertThat(reason(new ChannelFaults(Map.of(), lab, Map.of()))).isEqualTo("cannot be opened: why");
-        assertThat(reason(new ChannelFaults(Map.of(), Map.of(), lab)))
+        assertThat(reason(new ChannelFaults(lab, Map.of(), Map.of(), Map.of()))).isEqualTo("could not be joined: why");
+        assertThat(reason(new ChannelFaults(Map.of(), lab, Map.of(), Map.of()))).isEqualTo("cannot be opened: why");
+        assertThat(reason(new ChannelFaults(Map.of(), Map.of(), Map.of(), lab))).isEqualTo("cannot be written: why");
+        assertThat(reason(new ChannelFaults(Map.of(), Map.of(), lab, Map.of())))
                 .isEqualTo("keeps this peer out by its configuration: why");
     }
 
