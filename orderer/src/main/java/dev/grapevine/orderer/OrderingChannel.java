@@ -13,13 +13,12 @@ import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Orders one channel: first come, first served, in blocks cut by number, size and time. On the orderer's thread. */
 final class OrderingChannel {
- private static final String STOPPED = "the orderer has stopped";
+    private static final String STOPPED = "the orderer has stopped";
 
     private static final Logger log = LoggerFactory.getLogger(OrderingChannel.class);
 

@@ -153,7 +153,7 @@ final class Fetcher {
         wants.all()
                 .removeIf(want -> want.set.isGoneAt(height)
                         || (!want.committed && Long.compareUnsigned(want.id().block(), height) < 0)
-                        || (!config.reconciliationEnabled() && want.isPastFirstRounds()));
+                        || want.isGivenUp(now, config));
         if (!wants.all().isEmpty()) {
             PeerChoice choice = new PeerChoice(lookAtPeers(), members.self(), entitlements);
             List<Want> due = wants.all().stream()

@@ -8,8 +8,9 @@ import java.time.Duration;
  *
  * @param enabled {@code enabled}: whether the peer takes, fetches and gives private data
  * @param transientstoreMaxBlockRetention blocks after which a pushed set goes that no transaction has claimed
- * @param pullRetryThreshold bounds how long DeliverWithPrivateData holds a block back for its sets, which is ten seconds at most
- * @param reconciliationEnabled whether a set is still asked for after its first minute
+ * @param pullRetryThreshold how long a new block's sets are pulled if reconciliation is off, and how long DeliverWithPrivateData waits for
+ *     them, which is ten seconds at most
+ * @param reconciliationEnabled whether a set is still asked for after that time
  * @param reconcileBatchSize most blocks whose sets are asked for in one request
  * @param reconcileSleepInterval the longest pause between two attempts at a set in its first hour
  * @param deprioritizedDataReconcilerInterval below {@code ledger.pvtdataStore}: the pause after the first hour

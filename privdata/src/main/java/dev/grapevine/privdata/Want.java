@@ -81,7 +81,13 @@ final class Want {
         return ofNewBlock && rounds == 0;
     }
 
-    boolean isPastFirstRounds() {
+    /** Without reconciliation, a new block's set is pulled up to the threshold, and one that an operator asked for in its first rounds. */
+    boolean isGivenUp(long now, PrivateDataConfig config) {
+        return !config.reconciliationEnabled()
+                && (ofNewBlock ? now - begun >= config.pullRetryThreshold().toNanos() : isPastFirstRounds());
+    }
+
+    private boolean isPastFirstRounds() {
         return rounds >= FIRST_ROUNDS.length;
     }
 

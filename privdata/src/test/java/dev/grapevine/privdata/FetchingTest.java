@@ -13,6 +13,7 @@ import dev.grapevine.privdata.ModelNetwork.Peer;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +162,23 @@ class FetchingTest extends FetchingFixture {
         pass(16_000);
 
         assertThat(us.requests).extracting(request -> request.digests().size()).containsExactly(8, 4, 2, 1);
+    }
+
+    @Test
+    void withoutReconciliationAndWithoutAPullThresholdASetIsPulledOnlyOnCommand() {
+        PrivateDataConfig once = Changed.with(PrivateDataConfig.defaults(), "reconciliationEnabled", false);
+        Peer passive = network.add(ORG1, "passive", Changed.with(once, "pullRetryThreshold", Duration.ZERO));
+        Written set = order(member);
+        passive.run(() -> passive.exchange.verified(ModelChain.verified(1)));
+        pass(100);
+        commit();
+        pass(600_000);
+        assertThat(passive.requests).isEmpty();
+
+        passive.run(passive.exchange::reconcile);
+        pass(5000);
+
+        assertThat(passive.ledger.stored).containsKey(set.name());
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.state.StateConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -103,6 +104,10 @@ public final class CoreYaml {
 
         PrivateDataConfig privateData() {
             PrivateDataConfig fabric = PrivateDataConfig.defaults();
+            boolean reconciles = settings.flag(PRIVATE_DATA + "reconciliationEnabled", fabric.reconciliationEnabled());
+            // Fabric takes an absent threshold for zero. That shows only without reconciliation, which pulls at once
+            // here.
+            Duration threshold = reconciles ? fabric.pullRetryThreshold() : Duration.ZERO;
             return settings.checked(
                     () -> new PrivateDataConfig(
                             settings.flag(PRIVATE_DATA + "enabled", fabric.enabled()),
@@ -110,8 +115,8 @@ public final class CoreYaml {
                                     PRIVATE_DATA + "transientstoreMaxBlockRetention",
                                     fabric.transientstoreMaxBlockRetention(),
                                     1),
-                            settings.duration(PRIVATE_DATA + "pullRetryThreshold", fabric.pullRetryThreshold()),
-                            settings.flag(PRIVATE_DATA + "reconciliationEnabled", fabric.reconciliationEnabled()),
+                            settings.duration(PRIVATE_DATA + "pullRetryThreshold", threshold),
+                            reconciles,
                             settings.number(PRIVATE_DATA + "reconcileBatchSize", fabric.reconcileBatchSize(), 1),
                             settings.duration(PRIVATE_DATA + "reconcileSleepInterval", fabric.reconcileSleepInterval()),
                             settings.duration(

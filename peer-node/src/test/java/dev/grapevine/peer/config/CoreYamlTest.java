@@ -62,6 +62,13 @@ class CoreYamlTest {
     }
 
     @Test
+    void pullsNoPrivateDataWhereReconciliationIsOffAndNoThresholdIsGiven() throws Exception {
+        environment.put("CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED", "false");
+
+        assertThat(read(SMALLEST).settings().privateData().pullRetryThreshold()).isZero();
+    }
+
+    @Test
     void readsWhatTheFileSaysWhateverTheCaseOfItsKeys() throws Exception {
         PeerConfiguration configuration = read("""
             PEER:
