@@ -1,0 +1,121 @@
+package dev.grapevine.bank.contract;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.grapevine.bank.checks.Book;
+import dev.grapevine.bank.checks.HistoryFollowsFromChain;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import org.hyperledger.fabric.shim.Chaincode;
+import org.hyperledger.fabric.shim.ChaincodeStub;
+import org.hyperledger.fabric.shim.ledger.KeyModification;
+import org.hyperledger.fabric.shim.ledger.KeyValue;
+
+/** The functions of the chaincodes. Both chaincodes run this code: {@link #BANK} has the accounts, and {@link #TELLER} only calls it. */
+public final class BankContract {
+    public static final String BANK = "bank";
+    public static final String TELLER = "teller";
+    public static final String COLLECTION = "vault";
+
+    private final ChaincodeStub stub;
+
+    BankContract(ChaincodeStub stub) {
+        this.stub = stub;
+    }
+
+    /** The key of an account. Keys sort as the numbers do. */
+    public static String key(int account) {
+        return String.format(Locale.ROOT, "account%04d", account);
+    }
+
+    /** Runs the function that the proposal names, and returns its result. */
+    String invoke() {
+        List<String> arguments = stub.getParameters();
+        stub.setEvent(stub.getFunction(), new byte[0]);
+        return switch (stub.getFunction()) {
+            case "open" -> open();
+            case "transfer" ->
+                transfer(
+                        Book.valueOf(arguments.get(0)),
+                        arguments.get(1),
+                        arguments.get(2),
+                        Long.parseLong(arguments.get(3)));
+            case "balances" -> balances(Book.valueOf(arguments.get(0)), arguments.get(1));
+            case "history" -> history(arguments.get(0));
+            case "read" -> read(Book.valueOf(arguments.get(0)), arguments.get(1));
+            case "store" -> store(arguments.get(0), arguments.get(1));
+            case "purge" -> purge(arguments.get(0));
+            case "relay" -> relay(arguments);
+            default -> throw new IllegalArgumentException("unknown function " + stub.getFunction());
+        };
+    }
+
+    private String open() {
+        for (Book book : Book.values()) {
+            for (int account = 0; account < Book.ACCOUNTS; account++) {
+                write(book, key(account), Book.OPENING_BALANCE);
+            }
+        }
+        return "";
+    }
+
+    /** Balances may become negative, so that a valid transfer always moves its whole amount. */
+    private String transfer(Book book, String from, String to, long amount) {
+        write(book, from, Long.parseLong(read(book, from)) - amount);
+        write(book, to, Long.parseLong(read(book, to)) + amount);
+        return "";
+    }
+
+    /** Reads all accounts with one range query, and waits at the gate between the peer's first and second batch of results. */
+    private String balances(Book book, String gate) {
+        Iterable<KeyValue> accounts = book == Book.PUBLIC
+                ? stub.getStateByRange(key(0), key(Book.ACCOUNTS))
+                : stub.getPrivateDataByRange(COLLECTION, key(0), key(Book.ACCOUNTS));
+        Gate.pass(gate);
+        List<String> balances = new ArrayList<>();
+        accounts.forEach(account -> balances.add(account.getStringValue()));
+        return String.join(" ", balances);
+    }
+
+    private String history(String key) {
+        List<String> transactionIds = new ArrayList<>();
+        Iterator<KeyModification> changes = stub.getHistoryForKey(key).iterator();
+        while (transactionIds.size() < HistoryFollowsFromChain.LIMIT && changes.hasNext()) {
+            transactionIds.add(changes.next().getTxId());
+        }
+        return String.join(" ", transactionIds);
+    }
+
+    private String store(String key, String value) {
+        stub.putPrivateData(COLLECTION, key, value);
+        return "";
+    }
+
+    private String purge(String key) {
+        stub.purgePrivateData(COLLECTION, key);
+        return "";
+    }
+
+    private String relay(List<String> call) {
+        Chaincode.Response response = stub.invokeChaincodeWithStringArgs(BANK, call);
+        if (response.getStatus() != Chaincode.Response.Status.SUCCESS) {
+            throw new IllegalStateException("the called chaincode has failed: " + response.getMessage());
+        }
+        return response.getStringPayload();
+    }
+
+    private String read(Book book, String key) {
+        return book == Book.PUBLIC ? stub.getStringState(key) : stub.getPrivateDataUTF8(COLLECTION, key);
+    }
+
+    private void write(Book book, String key, long balance) {
+        byte[] value = Long.toString(balance).getBytes(UTF_8);
+        if (book == Book.PUBLIC) {
+            stub.putState(key, value);
+        } else {
+            stub.putPrivateData(COLLECTION, key, value);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.grapevine.bank.network;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.grapevine.bank.contract.BankContract;
+import dev.grapevine.cli.Grapevine;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Deploys the chaincodes with {@code grapevine chaincode deploy}. */
+final class Deployment {
+    static final List<String> CHAINCODES = List.of(BankContract.BANK, BankContract.TELLER);
+
+    /** Either organisation can endorse alone, so transactions continue while a peer is down. */
+    private static final String POLICY = "OR('Org1MSP.peer','Org2MSP.peer')";
+
+    /** An endorser pushes private data to one other peer, so a third peer has to pull it. */
+    private static final String COLLECTIONS = """
+        [{"name": "%s", "policy": "OR('Org1MSP.member','Org2MSP.member')", "requiredPeerCount": 1, "maxPeerCount": 1}]
+        """.formatted(BankContract.COLLECTION);
+
+    private final Path collections;
+
+    Deployment(Path directory) throws IOException {
+        this.collections = Files.writeString(directory.resolve("collections.json"), COLLECTIONS);
+    }
+
+    /**
+     * Installs a chaincode on a peer and starts its service. The organisation's founder approves and commits the definition, as far as that is
+     * still to be done.
+     */
+    void deploy(String chaincode, Peer founder, Peer peer) {
+        List<String> words = new ArrayList<>(List.of(
+                "chaincode",
+                "deploy",
+                "--json",
+                "-c",
+                Network.CHANNEL.name(),
+                "--name=" + chaincode,
+                "--address=" + Network.HOST + ":{{." + chaincode + "}}",
+                "--policy=" + POLICY,
+                "--peer=" + founder.address(),
+                "--install-on=" + peer.address(),
+                "--identity=" + founder.organisation().adminDirectory(),
+                "--msp-id=" + founder.organisation().mspId()));
+        if (chaincode.equals(BankContract.BANK)) {
+            words.add("--collections=" + collections);
+        }
+        String packageId = Await.result("deploying " + chaincode + " on " + peer, () -> run(words));
+        Await.success("starting " + chaincode + " for " + peer, () -> peer.serve(chaincode, packageId));
+    }
+
+    private static String run(List<String> words) throws IOException {
+        StringWriter output = new StringWriter();
+        if (Grapevine.run(new PrintWriter(output, true), words) != 0) {
+            throw new IOException(output.toString());
+        }
+        return new ObjectMapper().readTree(output.toString()).path("package_id").asText();
+    }
+}

@@ -1,0 +1,163 @@
+package dev.grapevine.bank.network;
+
+import dev.grapevine.bank.checks.Book;
+import dev.grapevine.bank.checks.Journal;
+import dev.grapevine.bank.checks.Posting;
+import dev.grapevine.bank.contract.BankContract;
+import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.crypto.generate.IssuedCertificate;
+import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.client.Transaction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One channel with two organisations. Each has a founder, which is a peer that has joined from the genesis block and stays. Further peers join
+ * from snapshots during the run, and are retired again.
+ */
+public final class Network implements AutoCloseable {
+    public static final ChannelId CHANNEL = new ChannelId("bank");
+    static final String HOST = "127.0.0.1";
+
+    private final Path directory;
+    private final Journal journal = new Journal();
+    private final List<Organisation> organisations;
+    private final IssuedCertificate user;
+    private final Deployment deployment;
+
+    /** Every peer that has been launched and not retired, the founders first. */
+    private final List<Peer> launched = new CopyOnWriteArrayList<>();
+
+    private final List<Peer> joined = new CopyOnWriteArrayList<>();
+    private @Nullable Orderer orderer;
+    private int joiners;
+
+    public Network(Path directory) throws IOException {
+        this.directory = directory;
+        Organisation first = new Organisation("Org1", directory);
+        this.organisations = List.of(first, new Organisation("Org2", directory));
+        this.user = first.issue("application", NodeRole.CLIENT, first.distantExpiry());
+        this.deployment = new Deployment(directory);
+    }
+
+    /** Starts the founders and the orderer, deploys the chaincodes and opens the accounts. */
+    public void start() throws IOException {
+        for (Organisation organisation : organisations) {
+            Peer founder = new Peer(this, "founder" + (launched.size() + 1), organisation);
+            launched.add(founder);
+            founder.launch(founder, true);
+        }
+        orderer = new Orderer(directory.resolve("orderer"), List.copyOf(launched));
+        Concurrently.forEach(launched, founder -> {
+            founder.awaitStarted();
+            join(founder, client -> client.join(orderer.genesis().toByteString()));
+        });
+        Concurrently.forEach(
+                Deployment.CHAINCODES,
+                chaincode -> joined.forEach(founder -> deployment.deploy(chaincode, founder, founder)));
+        openAccounts();
+    }
+
+    private void join(Peer peer, Consumer<PeerClient> request) {
+        PeerClient client = new PeerClient(peer.admin());
+        Await.success("joining " + peer, () -> {
+            if (!client.channels().contains(CHANNEL.name())) {
+                request.accept(client);
+            }
+        });
+        peer.listen();
+        joined.add(peer);
+    }
+
+    private void openAccounts() {
+        List<Posting> postings = Stream.of(Book.values())
+                .flatMap(book -> IntStream.range(0, Book.ACCOUNTS)
+                        .mapToObj(account -> new Posting(book, account, Book.OPENING_BALANCE)))
+                .toList();
+        Client client = joined.get(0).client();
+        Transaction opening = Await.result(
+                "endorsing the opening", () -> client.endorse(new Call(BankContract.BANK, List.of("open"), postings)));
+        long block = Await.result("committing the opening", () -> client.commit(opening));
+        Await.until("the accounts are open", () -> joined.stream().allMatch(peer -> peer.height() > block));
+    }
+
+    /**
+     * Adds a peer with a new identity, which joins from a snapshot.
+     *
+     * @param leader whether the peer pulls blocks from the orderer; otherwise it gets them by gossip
+     */
+    public synchronized void addPeer(Organisation organisation, boolean leader, Path snapshot) throws IOException {
+        Peer founder = launched.get(organisations.indexOf(organisation));
+        Peer peer = new Peer(this, "joiner" + ++joiners, organisation);
+        launched.add(peer);
+        peer.launch(founder, leader);
+        peer.awaitStarted();
+        Deployment.CHAINCODES.forEach(chaincode -> deployment.deploy(chaincode, founder, peer));
+        join(peer, client -> client.joinWithSnapshot(snapshot.toString()));
+    }
+
+    /** Retires all joiners but the newest. Their chains are read once more for the checks. */
+    public void retireOldJoiners() {
+        while (launched.size() > organisations.size() + 1) {
+            Peer peer = launched.get(organisations.size());
+            peer.listeners().readAgain(peer.height());
+            joined.remove(peer);
+            launched.remove(peer);
+            peer.close();
+        }
+    }
+
+    /** Waits until every peer has every ordered block, and reads all their chains once more for the checks. */
+    public void settle() {
+        long height = orderer.height();
+        Concurrently.forEach(joined, peer -> peer.listeners().readAgain(height));
+    }
+
+    /** Has every peer write the stacks of its threads into its log. */
+    public void dumpThreads() throws IOException, InterruptedException {
+        for (Peer peer : launched) {
+            peer.dumpThreads();
+        }
+    }
+
+    /** The peers that have joined the channel, in the order of their launch. */
+    public List<Peer> peers() {
+        return launched.stream().filter(joined::contains).toList();
+    }
+
+    public List<Organisation> organisations() {
+        return organisations;
+    }
+
+    public Orderer orderer() {
+        return orderer;
+    }
+
+    public Journal journal() {
+        return journal;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** The certificate of the application's user, a client of the first organisation. */
+    IssuedCertificate user() {
+        return user;
+    }
+
+    @Override
+    public void close() {
+        launched.forEach(Peer::close);
+        if (orderer != null) {
+            orderer.close();
+        }
+    }
+}

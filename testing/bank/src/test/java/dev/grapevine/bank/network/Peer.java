@@ -1,0 +1,292 @@
+package dev.grapevine.bank.network;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.bank.checks.Journal;
+import dev.grapevine.bank.checks.PeerId;
+import dev.grapevine.bank.contract.BankContract;
+import dev.grapevine.bank.contract.ChaincodeService;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.generate.IssuedCertificate;
+import dev.grapevine.crypto.generate.MemberMaterial;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A peer in a process of its own, with its chaincodes and its clients. Faults that replace the process or take its files away synchronise on
+ * this object, so that none of them keeps another from undoing its damage.
+ */
+public final class Peer implements AutoCloseable {
+    /** The value of {@code chaincode.executetimeout}. */
+    public static final Duration EXECUTE_TIMEOUT = Duration.ofSeconds(4);
+
+    /** The concurrency limit of each service. It is above the number of the peer's threads, and low enough for a cheap burst to exceed it. */
+    public static final int CONCURRENCY_LIMIT = 100;
+
+    private static final String CORE_YAML = """
+        peer:
+          id: %1$s
+          address: %2$s
+          listenAddress: %2$s
+          localMspId: %3$s
+          mspConfigPath: %4$s/msp
+          fileSystemPath: data
+          tls:
+            enabled: true
+            cert: {file: %4$s/tls/server.crt}
+            key: {file: %4$s/tls/server.key}
+            rootcert: {file: %4$s/tls/ca.crt}
+          limits:
+            concurrency: {endorserService: %5$d, gatewayService: %5$d, deliverService: %5$d}
+          gossip:
+            bootstrap: %6$s
+            externalEndpoint: %2$s
+            useLeaderElection: false
+            orgLeader: %7$b
+            aliveTimeInterval: 1s
+            aliveExpirationTimeout: 10s
+            reconnectInterval: 1s
+            pullInterval: 1s
+            publishStateInfoInterval: 1s
+            requestStateInfoInterval: 1s
+            state: {enabled: true, checkInterval: 2s}
+          deliveryclient: {reConnectBackoffThreshold: 2s}
+        chaincode: {executetimeout: %8$ds}
+        operations: {listenAddress: "%9$s"}
+        """;
+
+    private final Network network;
+    private final String name;
+    private final Organisation organisation;
+    private final Path directory;
+    private final String address = Network.HOST + ":" + Ports.next();
+    private final String operationsAddress = Network.HOST + ":" + Ports.next();
+    private final Map<String, Integer> chaincodePorts =
+            Map.of(BankContract.BANK, Ports.next(), BankContract.TELLER, Ports.next());
+    private final Map<String, ChaincodeService> chaincodes = new ConcurrentHashMap<>();
+    private final MemberMaterial material;
+    private final Connection admin;
+    private final Client client;
+    private final Listeners listeners = new Listeners(this);
+    private final Snapshots snapshots = new Snapshots(this);
+    private volatile @Nullable PeerProcess process;
+    private volatile PeerId id;
+
+    Peer(Network network, String name, Organisation organisation) throws IOException {
+        this.network = network;
+        this.name = name;
+        this.id = new PeerId(name, 0);
+        this.organisation = organisation;
+        this.directory = Files.createDirectories(network.directory().resolve(name));
+        this.material = organisation.issuePeer(name);
+        this.admin = organisation.connect(address, organisation.admin());
+        this.client = connect();
+    }
+
+    /**
+     * Writes the configuration and starts the process, without waiting for it.
+     *
+     * @param leader whether the peer pulls blocks from the orderer; otherwise it gets them by gossip
+     */
+    void launch(Peer bootstrap, boolean leader) throws IOException {
+        Path files = directory.relativize(organisation.write(material, directory.resolve("crypto")));
+        Files.writeString(
+                directory.resolve("core.yaml"),
+                CORE_YAML.formatted(
+                        name,
+                        address,
+                        organisation.mspId(),
+                        files,
+                        CONCURRENCY_LIMIT,
+                        bootstrap.address,
+                        leader,
+                        EXECUTE_TIMEOUT.toSeconds(),
+                        operationsAddress));
+        spawn();
+    }
+
+    private void spawn() throws IOException {
+        String ports = "{\"%s\":\"%d\",\"%s\":\"%d\"}"
+                .formatted(
+                        BankContract.BANK,
+                        chaincodePorts.get(BankContract.BANK),
+                        BankContract.TELLER,
+                        chaincodePorts.get(BankContract.TELLER));
+        process = new PeerProcess(name, directory, Map.of("CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG", ports), journal());
+    }
+
+    /** Waits until the peer serves its endpoints, and has the clients reconnect without their backoff. */
+    public void awaitStarted() {
+        Await.success("starting " + name, () -> {
+            if (!process.isAlive()) {
+                throw new AssertionError(name + " has exited while starting");
+            }
+            operations("GET", "/livez").requireSuccess();
+        });
+        admin.channel().resetConnectBackoff();
+        client.connection().channel().resetConnectBackoff();
+    }
+
+    /** Kills the process with SIGKILL, leaves it down for a while, and starts it again. */
+    public synchronized void restart(Duration downtime) {
+        process.kill();
+        Await.pause(downtime);
+        Await.success("launching " + name, this::spawn);
+        awaitStarted();
+    }
+
+    /** Sets whether the process has a reason to exit. Any other exit fails the test. */
+    public void mayExit(boolean expected) {
+        process.mayExit(expected);
+    }
+
+    public boolean isRunning() {
+        return process.isAlive();
+    }
+
+    void serve(String chaincode, String packageId) throws IOException {
+        ChaincodeService service = new ChaincodeService(packageId, chaincodePorts.get(chaincode));
+        chaincodes.put(chaincode, service);
+        service.start();
+    }
+
+    /** Starts the listeners, once the peer has joined the channel. */
+    void listen() {
+        long firstBlock = Await.result(
+                "joining " + name, () -> PeerClient.firstBlock(new PeerClient(admin).info(Network.CHANNEL.name())));
+        id = new PeerId(name, firstBlock);
+        listeners.start();
+    }
+
+    /** Opens another connection for the application's user. */
+    public Client connect() {
+        return connect(network.user(), ByteString.EMPTY);
+    }
+
+    /**
+     * Opens a connection for a client of the first organisation.
+     *
+     * @param trailer what the gateway client appends to the PEM text of its certificate
+     */
+    public Client connect(IssuedCertificate user, ByteString trailer) {
+        SigningIdentity signer = network.organisations().get(0).identity(user);
+        return new Client(
+                this, organisation.connect(address, signer), signer, user.pem().concat(trailer));
+    }
+
+    /** Replaces the files of the enrolment certificate and its key. */
+    public void replaceCertificate(IssuedCertificate enrolment) throws IOException {
+        organisation.write(
+                new MemberMaterial(name, material.role(), enrolment, material.tls()), directory.resolve("crypto"));
+    }
+
+    /** A response of the operations endpoint. */
+    public record Reply(int status, String body) {
+        public void requireSuccess() throws IOException {
+            if (status >= HttpURLConnection.HTTP_MULT_CHOICE) {
+                throw new IOException("the operations endpoint has answered " + status + ": " + body);
+            }
+        }
+    }
+
+    public Reply operations(String method, String path) throws IOException {
+        HttpURLConnection http = (HttpURLConnection)
+                URI.create("http://" + operationsAddress + path).toURL().openConnection(Proxy.NO_PROXY);
+        http.setRequestMethod(method);
+        http.setReadTimeout((int) Client.TIMEOUT.toMillis());
+        int status = http.getResponseCode();
+        try (InputStream body =
+                status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
+            return new Reply(status, body == null ? "" : new String(body.readAllBytes(), UTF_8));
+        }
+    }
+
+    /** Makes the process's writes beyond an offset fail in all files; {@code unlimited} lifts the limit. */
+    public void limitFileSize(String bytes) throws IOException, InterruptedException {
+        process.limitFileSize(bytes);
+    }
+
+    void dumpThreads() throws IOException, InterruptedException {
+        process.dumpThreads();
+    }
+
+    public PeerId id() {
+        return id;
+    }
+
+    public Network network() {
+        return network;
+    }
+
+    public Journal journal() {
+        return network.journal();
+    }
+
+    public Organisation organisation() {
+        return organisation;
+    }
+
+    /** The peer's {@code peer.fileSystemPath}. */
+    public Path dataDirectory() {
+        return directory.resolve("data");
+    }
+
+    String address() {
+        return address;
+    }
+
+    /** The application's connection. */
+    public Client client() {
+        return client;
+    }
+
+    /** The connection of the organisation's administrator. */
+    public Connection admin() {
+        return admin;
+    }
+
+    public Listeners listeners() {
+        return listeners;
+    }
+
+    public Snapshots snapshots() {
+        return snapshots;
+    }
+
+    public ChaincodeService chaincode(String chaincode) {
+        return chaincodes.get(chaincode);
+    }
+
+    /** A height that the peer has reached; it may be higher by now. */
+    public long height() {
+        return listeners.height();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+
+    @Override
+    public void close() {
+        listeners.close();
+        if (process != null) {
+            process.kill();
+        }
+        chaincodes.values().forEach(ChaincodeService::kill);
+        client.close();
+        admin.close();
+    }
+}

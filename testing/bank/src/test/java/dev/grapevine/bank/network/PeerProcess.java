@@ -1,0 +1,129 @@
+package dev.grapevine.bank.network;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import dev.grapevine.bank.checks.Journal;
+import dev.grapevine.bank.checks.PeersDoNotCrash;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One life of a peer's process. Its log goes through a pipe, so that a limit on the size of its files does not cut the log. */
+final class PeerProcess {
+    /** These options keep CPU time and memory low. A leak ends the process, since the heap is small. */
+    private static final List<String> JVM_OPTIONS = List.of(
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-Xms48m",
+            "-Xmx192m",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:-UsePerfData",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote",
+            "-Djavax.net.ssl.trustStore=NONE",
+            "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false");
+
+    private final String name;
+    private final Process process;
+    private final Path temporary;
+    private volatile boolean mayExit;
+
+    /** Starts the peer whose {@code core.yaml} is in {@code directory}. */
+    PeerProcess(String name, Path directory, Map<String, String> variables, Journal journal) throws IOException {
+        this.name = name;
+        this.temporary = Files.createDirectories(directory.resolve("tmp"));
+        ProcessBuilder builder = new ProcessBuilder(command(directory)).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(variable -> variable.startsWith("CORE_"));
+        builder.environment().putAll(variables);
+        this.process = builder.start();
+        Thread logger = new Thread(() -> copyLog(directory.resolveSibling(name + ".log"), journal), name + "-log");
+        logger.setDaemon(true);
+        logger.start();
+    }
+
+    private List<String> command(Path directory) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(JVM_OPTIONS);
+        command.add("-Djava.io.tmpdir=" + temporary);
+        // As in config/launch: on the boot class path, the signatures of Bouncy Castle's jars are not verified at each
+        // start.
+        command.add("-Xbootclasspath/a:" + classPath(".*bc\\w+-jdk18on.*"));
+        command.addAll(List.of("-cp", classPath("(?!.*slf4j-nop).*"), PeerMain.class.getName()));
+        command.addAll(List.of("node", "start", "--config=" + directory.resolve("core.yaml")));
+        return command;
+    }
+
+    private static String classPath(String pattern) {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(entry -> entry.matches(pattern))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private void copyLog(Path file, Journal journal) {
+        try (BufferedReader lines = process.inputReader(UTF_8);
+                PrintWriter log = new PrintWriter(Files.newBufferedWriter(file, CREATE, APPEND), true)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                log.println(line);
+                if (line.contains("Exception") || line.contains("Error")) {
+                    journal.add(new PeersDoNotCrash.Logged(name, line));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        int exitCode = process.onExit().join().exitValue();
+        if (!mayExit) {
+            journal.add(new PeersDoNotCrash.Exited(name, exitCode));
+        }
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Sets whether an exit of the process is expected, and so is no crash. */
+    void mayExit(boolean expected) {
+        mayExit = expected;
+    }
+
+    /** Sends SIGKILL, and removes the native libraries that the process had unpacked. */
+    void kill() {
+        mayExit = true;
+        process.toHandle().destroyForcibly();
+        process.onExit().join();
+        Directories.delete(temporary);
+    }
+
+    /** Makes writes beyond an offset fail in all files of the process; {@code unlimited} lifts the limit. */
+    void limitFileSize(String bytes) throws IOException, InterruptedException {
+        run("prlimit", "--pid=" + process.pid(), "--fsize=" + bytes + ":");
+    }
+
+    /** Has the JVM write the stacks of its threads into the log. */
+    void dumpThreads() throws IOException, InterruptedException {
+        if (process.isAlive()) {
+            run("sh", "-c", "kill -QUIT " + process.pid());
+        }
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        Process tool = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(tool.getInputStream().readAllBytes(), UTF_8);
+        if (tool.waitFor() != 0) {
+            throw new IOException(String.join(" ", command) + " has failed: " + output);
+        }
+    }
+}
