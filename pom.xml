@@ -43,6 +43,7 @@
     <module>laboratory</module>
     <module>testing/interop</module>
     <module>testing/fuzzing</module>
+    <module>testing/bank</module>
   </modules>
 
   <properties>
