@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "Without a scenario it says what each one does. What the figures mean: docs/performance.md. A run takes"
                     + " one to three minutes."
         },
-        subcommands = {ValidateCommand.class, ChannelsCommand.class},
+        subcommands = {ValidateCommand.class, ChannelsCommand.class, HistoryCommand.class},
         mixinStandardHelpOptions = true)
 public final class BenchCommand implements Callable<Integer> {
     private static final int MAX_PEERS = 200;

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
@@ -92,6 +93,11 @@ final class EndorsedChains implements AutoCloseable {
                     List.of(transaction(
                             admin, channel, DefinitionChanges.LIFECYCLE, function, definition.toByteString())));
         }
+        awaitCommit();
+    }
+
+    /** Has the peer commit all blocks so far. */
+    void awaitCommit() throws IOException {
         try (RunningOrderer orderer = order()) {
             while (peer.blocks() < blocks()) {
                 MeasuredPeer.pause(2);
@@ -112,6 +118,11 @@ final class EndorsedChains implements AutoCloseable {
      * @param clients how many proposals are under way at once
      */
     void endorse(int transactions, int clients) {
+        endorse(transactions, clients, number -> "write");
+    }
+
+    /** @param function the function of the chaincode that each transaction calls, by the transaction's number */
+    void endorse(int transactions, int clients, IntFunction<String> function) {
         ExecutorService threads = Executors.newFixedThreadPool(clients);
         try (Connection user = peer.connect("User1")) {
             Map<ChannelId, List<CompletableFuture<ByteString>>> begun = new LinkedHashMap<>();
@@ -120,7 +131,9 @@ final class EndorsedChains implements AutoCloseable {
                             channel,
                             IntStream.range(0, transactions)
                                     .mapToObj(number -> CompletableFuture.supplyAsync(
-                                            () -> transaction(user, channel, LoadChaincode.NAME, "write"), threads))
+                                            () -> transaction(
+                                                    user, channel, LoadChaincode.NAME, function.apply(number)),
+                                            threads))
                                     .toList()));
             begun.forEach((channel, all) -> Lists.partition(all, ValidationSpeed.BLOCK_TRANSACTIONS)
                     .forEach(block -> append(
@@ -130,6 +143,13 @@ final class EndorsedChains implements AutoCloseable {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** Has the chaincode read the history of its changed key in the first channel; returns the number of changes. */
+    long readHistory(Connection user) {
+        long before = chaincode.historyResults();
+        transaction(user, ValidChains.FIRST, LoadChaincode.NAME, LoadChaincode.HISTORY);
+        return chaincode.historyResults() - before;
     }
 
     private void append(ChannelId channel, List<ByteString> entries) {

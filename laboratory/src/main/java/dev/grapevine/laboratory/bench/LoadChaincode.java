@@ -1,7 +1,9 @@
 package dev.grapevine.laboratory.bench;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.cli.chaincode.ServicePackage;
 import io.grpc.Server;
@@ -13,22 +15,33 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
+import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.hyperledger.fabric.protos.peer.GetHistoryForKey;
 import org.hyperledger.fabric.protos.peer.GetState;
 import org.hyperledger.fabric.protos.peer.PutState;
+import org.hyperledger.fabric.protos.peer.QueryResponse;
+import org.hyperledger.fabric.protos.peer.QueryStateNext;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /**
  * A chaincode service whose every transaction reads a key that does not exist, and writes keys of its own. It speaks the protocol without a shim,
- * so that it takes little of the processors that the measured peer needs.
+ * so that it takes little of the processors that the measured peer needs. The function {@link #CHANGE} writes one and the same key instead,
+ * and {@link #HISTORY} reads that key's history.
  */
 final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements AutoCloseable {
     static final String NAME = "assets";
     static final String COLLECTION = "prices";
 
+    static final String CHANGE = "change";
+    static final String HISTORY = "history";
+
+    private static final String CHANGED_KEY = "changed";
     private static final int OK = 200;
 
     /**
@@ -42,6 +55,7 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
     private final Writes writes;
     private final ByteString file;
     private final Server server;
+    private final AtomicLong historyResults = new AtomicLong();
 
     LoadChaincode(Writes writes, int port) throws IOException {
         this.writes = writes;
@@ -79,16 +93,15 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
     }
 
     /** All that the chaincode says in a transaction, in order. */
-    private Queue<ChaincodeMessage> script() {
+    private Queue<ChaincodeMessage> script(String function) {
         Queue<ChaincodeMessage> script = new ArrayDeque<>();
-        script.add(message(
-                ChaincodeMessage.Type.GET_STATE,
-                GetState.newBuilder().setKey(ValidChains.newKey()).build()));
-        for (int key = 0; key < writes.keys(); key++) {
-            script.add(put("", writes.valueBytes()));
-        }
-        if (writes.privateBytes() > 0) {
-            script.add(put(COLLECTION, writes.privateBytes()));
+        switch (function) {
+            case CHANGE -> script.add(put("", CHANGED_KEY, writes.valueBytes()));
+            case HISTORY ->
+                script.add(message(
+                        ChaincodeMessage.Type.GET_HISTORY_FOR_KEY,
+                        GetHistoryForKey.newBuilder().setKey(CHANGED_KEY).build()));
+            default -> addWrites(script);
         }
         script.add(message(
                 ChaincodeMessage.Type.COMPLETED,
@@ -96,12 +109,51 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
         return script;
     }
 
-    private static ChaincodeMessage put(String collection, int bytes) {
+    private void addWrites(Queue<ChaincodeMessage> script) {
+        script.add(message(
+                ChaincodeMessage.Type.GET_STATE,
+                GetState.newBuilder().setKey(ValidChains.newKey()).build()));
+        for (int key = 0; key < writes.keys(); key++) {
+            script.add(put("", ValidChains.newKey(), writes.valueBytes()));
+        }
+        if (writes.privateBytes() > 0) {
+            script.add(put(COLLECTION, ValidChains.newKey(), writes.privateBytes()));
+        }
+    }
+
+    /** The number of history entries that the peer has sent so far. */
+    long historyResults() {
+        return historyResults.get();
+    }
+
+    /** The request for more results, if the message is a batch of results that has more. Only queries get a response with a payload. */
+    private Optional<ChaincodeMessage> nextBatch(ChaincodeMessage said) {
+        if (said.getType() != ChaincodeMessage.Type.RESPONSE) {
+            return Optional.empty();
+        }
+        QueryResponse batch = parse(said.getPayload(), QueryResponse.parser());
+        historyResults.addAndGet(batch.getResultsCount());
+        return Optional.of(batch)
+                .filter(QueryResponse::getHasMore)
+                .map(more -> message(
+                        ChaincodeMessage.Type.QUERY_STATE_NEXT,
+                        QueryStateNext.newBuilder().setId(more.getId()).build()));
+    }
+
+    private static <T> T parse(ByteString payload, Parser<T> parser) {
+        try {
+            return parser.parseFrom(payload);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the peer has sent a malformed message", e);
+        }
+    }
+
+    private static ChaincodeMessage put(String collection, String key, int bytes) {
         return message(
                 ChaincodeMessage.Type.PUT_STATE,
                 PutState.newBuilder()
                         .setCollection(collection)
-                        .setKey(ValidChains.newKey())
+                        .setKey(key)
                         .setValue(ValidChains.newValue(bytes))
                         .build());
     }
@@ -118,14 +170,20 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
         @Override
         public void onNext(ChaincodeMessage said) {
             if (said.getType() == ChaincodeMessage.Type.TRANSACTION) {
-                running.put(said.getTxid(), script());
+                running.put(
+                        said.getTxid(),
+                        script(parse(said.getPayload(), ChaincodeInput.parser())
+                                .getArgs(0)
+                                .toStringUtf8()));
             }
             Queue<ChaincodeMessage> script = running.remove(said.getTxid());
             if (script == null) {
                 return;
             }
             // A request that the peer has refused fails the transaction, with the peer's words.
-            ChaincodeMessage next = said.getType() == ChaincodeMessage.Type.ERROR ? said : script.remove();
+            ChaincodeMessage next = said.getType() == ChaincodeMessage.Type.ERROR
+                    ? said
+                    : nextBatch(said).orElseGet(script::remove);
             if (next.getType() != ChaincodeMessage.Type.ERROR && !script.isEmpty()) {
                 running.put(said.getTxid(), script);
             }
