@@ -199,10 +199,11 @@ public final class ChannelLedger {
         readers.execute(() -> {
             try {
                 ledger.chain()
-                        .transaction(id)
+                        .position(id)
                         .filter(found -> found.block() < ledger.settledHeight())
                         .ifPresent(found -> status.complete(new TransactionStatus(
-                                new Height(found.block(), found.index()), TxValidationCode.forNumber(found.code()))));
+                                new Height(found.block(), found.index()),
+                                TxValidationCode.forNumber(ledger.chain().code(found)))));
                 if (ledger.chain().isBeforeFirst(id)) {
                     throw new IllegalStateException("transaction " + id + " was committed before block "
                             + ledger.chain().first()

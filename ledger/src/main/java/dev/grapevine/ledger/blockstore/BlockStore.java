@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
@@ -15,7 +14,6 @@ import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.snapshot.LastBlock;
-import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
@@ -23,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -215,16 +214,23 @@ public final class BlockStore extends ChannelDatabase {
         }
     }
 
-    /** The change that the transaction at this place made to a public key. */
-    public KeyModification modification(Space space, ByteString key, Height place) {
-        Block block = parse(
-                place.block(),
-                block(place.block()).orElseThrow(() -> damaged("block " + place.block() + " is missing", null)));
+    /** The serialised transactions of a block. They share the block's memory, and none of them is parsed. */
+    public List<ByteString> transactions(long number) {
+        ByteString stored = use(open -> wrap(open.db().get(open.of(Table.BLOCKS), Keys.number(number))))
+                .orElseThrow(() -> damaged("block " + number + " is missing", null));
         try {
-            return Modifications.find(block.getData().getData((int) place.transaction()), space, key, place);
+            return StoredBlock.transactions(stored);
         } catch (InvalidProtocolBufferException e) {
-            throw damaged("its history names transaction " + place + " for a key", e);
+            throw damaged("block " + number + " does not parse", e);
         }
+    }
+
+    /** A transaction's value of protos.TxValidationCode. The block is not read. */
+    int code(TransactionPosition position) {
+        return use(open -> Optional.ofNullable(open.db().get(open.of(Table.VERDICTS), Keys.number(position.block()))))
+                .map(result -> Byte.toUnsignedInt(
+                        ValidationResult.parse(result).codes().byteAt(position.index())))
+                .orElse(TxValidationCode.NOT_VALIDATED_VALUE);
     }
 
     /** Writes the next block and its index entries. Not durable before {@link #sync}. */

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 
 /**
  * A chain for readers: the durable blocks, in the form in which they are served. Every method reads from disk and blocks
@@ -100,23 +99,29 @@ public final class Chain {
 
     /** The (first) transaction of this id. */
     public Optional<StoredTransaction> transaction(String transactionId) {
-        return store.positionOf(ByteString.copyFromUtf8(transactionId))
-                .flatMap(position -> block(position.block())
-                        .map(stored -> transaction(store.parse(position.block(), stored), position.index())));
+        return position(transactionId)
+                .map(position -> new StoredTransaction(
+                        ByteString.copyFrom(store.transactions(position.block())
+                                .get(position.index())
+                                .asReadOnlyByteBuffer()),
+                        position.block(),
+                        position.index(),
+                        code(position)));
+    }
+
+    /** Where the (first) transaction of this id is. No block is read. */
+    public Optional<TransactionPosition> position(String transactionId) {
+        return store.positionOf(ByteString.copyFromUtf8(transactionId)).filter(position -> isHere(position.block()));
+    }
+
+    /** A transaction's value of protos.TxValidationCode. No block is read. */
+    public int code(TransactionPosition position) {
+        return store.code(position);
     }
 
     /** Whether a transaction of this id was in a block before {@link #first}; there is nothing more to know of it here. */
     public boolean isBeforeFirst(String transactionId) {
         return store.isBeforeFirst(ByteString.copyFromUtf8(transactionId));
-    }
-
-    private static StoredTransaction transaction(Block block, int index) {
-        ByteString codes = block.getMetadata().getMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE);
-        return new StoredTransaction(
-                block.getData().getData(index),
-                block.getHeader().getNumber(),
-                index,
-                Byte.toUnsignedInt(codes.byteAt(index)));
     }
 
     /**

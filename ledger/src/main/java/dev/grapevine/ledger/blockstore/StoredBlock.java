@@ -1,8 +1,12 @@
 package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.FieldCursor;
 import dev.grapevine.crypto.TransactionHeader;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
@@ -46,6 +50,26 @@ final class StoredBlock {
         byte[] filter = new byte[transactions];
         Arrays.fill(filter, NOT_VALIDATED);
         return ByteString.copyFrom(filter);
+    }
+
+    /** Finds the transactions of a stored block by their lengths, without copying them. */
+    static List<ByteString> transactions(ByteString stored) throws InvalidProtocolBufferException {
+        List<ByteString> data = values(stored, Block.DATA_FIELD_NUMBER);
+        return data.isEmpty() ? List.of() : values(data.get(0), BlockData.DATA_FIELD_NUMBER);
+    }
+
+    private static List<ByteString> values(ByteString message, int field) throws InvalidProtocolBufferException {
+        List<ByteString> values = new ArrayList<>();
+        FieldCursor fields = new FieldCursor(message);
+        while (fields.next()) {
+            if (fields.number() == field && fields.wireType() == FieldCursor.BYTES) {
+                values.add(fields.value());
+            }
+        }
+        if (!fields.isWellFormed()) {
+            throw new InvalidProtocolBufferException("a field is malformed");
+        }
+        return values;
     }
 
     /** Whether the block's single transaction is a channel configuration. */

@@ -1,9 +1,11 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
@@ -58,11 +60,24 @@ public final class TransactionParser {
      * headers cannot be read.
      */
     public static ByteString id(ByteString entry) {
+        return headers(entry).map(Headers::id).orElse(ByteString.EMPTY);
+    }
+
+    /** The time at which the creator claims to have made a transaction; the epoch if it claims none. */
+    public static Instant time(ByteString entry) {
+        return headers(entry)
+                .map(headers -> headers.channel().message(ChannelHeader.TIMESTAMP_FIELD_NUMBER))
+                .map(time -> ClaimedTime.of(Timestamp.newBuilder()
+                        .setSeconds(time.number(Timestamp.SECONDS_FIELD_NUMBER))
+                        .setNanos((int) time.number(Timestamp.NANOS_FIELD_NUMBER))
+                        .build()))
+                .orElse(Instant.EPOCH);
+    }
+
+    private static Optional<Headers> headers(ByteString entry) {
         return Optional.ofNullable(Fields.read(ENVELOPE, entry))
                 .map(envelope -> Fields.read(PAYLOAD, envelope.bytes(Envelope.PAYLOAD_FIELD_NUMBER)))
-                .map(payload -> Headers.of(payload.message(Payload.HEADER_FIELD_NUMBER)))
-                .map(Headers::id)
-                .orElse(ByteString.EMPTY);
+                .map(payload -> Headers.of(payload.message(Payload.HEADER_FIELD_NUMBER)));
     }
 
     /** The content of a genesis block's entry, a serialised common.ConfigEnvelope. Nobody has to have signed it. */

@@ -17,7 +17,7 @@ public enum Table {
     VERDICTS("verdicts"),
     /** Keys of the world state. */
     STATE("state"),
-    /** Where public keys were written; no values. */
+    /** Where public keys were written, with the change itself unless it is large. */
     HISTORY("history"),
     /** Hashed keys by the block that removes them; no values. */
     EXPIRIES("expiries"),

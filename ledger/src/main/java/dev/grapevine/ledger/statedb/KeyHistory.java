@@ -3,20 +3,40 @@ package dev.grapevine.ledger.statedb;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.form.KeyAccess;
+import dev.grapevine.ledger.form.ParsedTransaction;
+import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatch;
 
-/** The changes to one public key in a snapshot, the newest first. They are read in chunks. */
+/**
+ * The changes to one public key in a snapshot, the newest first, read in chunks.
+ *
+ * <p>RocksDB reads a block only as a whole, so the row of a change holds the change itself. The row is empty if the value is large, or if
+ * an earlier version wrote it; then the change is looked up in its transaction.
+ */
 final class KeyHistory implements Iterator<KeyModification> {
+    /** A larger value is not stored a second time. */
+    private static final int MAX_VALUE_BYTES = 2048;
+
     private final BlockStore chain;
     private final StateSnapshot snapshot;
     private final Space space;
@@ -34,6 +54,76 @@ final class KeyHistory implements Iterator<KeyModification> {
         this.rest = StateKeys.history(space, key, new Height(-1, -1));
     }
 
+    /** Adds the rows of a block. If a transaction writes a key twice, the first write counts, as in Fabric, so it is put last. */
+    static void add(RocksTables open, WriteBatch batch, ValidatedBlock block) throws RocksDBException {
+        Map<Integer, Instant> times = new HashMap<>();
+        for (int index = block.history().size() - 1; index >= 0; index--) {
+            ValidatedBlock.HistoryEntry entry = block.history().get(index);
+            int transaction = entry.transaction();
+            Instant time = times.computeIfAbsent(
+                    transaction,
+                    first -> TransactionParser.time(block.block().getData().getData(transaction)));
+            batch.put(
+                    open.of(Table.HISTORY),
+                    StateKeys.history(entry.space(), entry.write().key(), new Height(block.number(), transaction)),
+                    row(block.transactionIds().get(transaction), time, entry.write()));
+        }
+    }
+
+    /** Seconds (8 bytes), nanoseconds (4), whether it is a deletion (1), the length of the transaction's id (4), the id and the value. */
+    private static byte[] row(ByteString id, Instant time, KeyAccess.Write write) {
+        if (write.value().size() > MAX_VALUE_BYTES) {
+            return new byte[0];
+        }
+        return ByteBuffer.allocate(Long.BYTES
+                        + 2 * Integer.BYTES
+                        + 1
+                        + id.size()
+                        + write.value().size())
+                .putLong(time.getEpochSecond())
+                .putInt(time.getNano())
+                .put((byte) (write.isDeletion() ? 1 : 0))
+                .putInt(id.size())
+                .put(id.asReadOnlyByteBuffer())
+                .put(write.value().asReadOnlyByteBuffer())
+                .array();
+    }
+
+    private static KeyModification parse(Height place, byte[] stored) {
+        ByteBuffer row = ByteBuffer.wrap(stored);
+        Instant time = Instant.ofEpochSecond(row.getLong(), row.getInt());
+        boolean isDeletion = row.get() != 0;
+        String id = ByteString.copyFrom(row, row.getInt()).toStringUtf8();
+        return new KeyModification(place, id, time, ByteString.copyFrom(row), isDeletion);
+    }
+
+    /** Looks changes up in their transactions. Consecutive changes in one block share one read of that block. */
+    private final class BlockLookup {
+        private long block = -1;
+        private List<ByteString> transactions = List.of();
+
+        KeyModification find(Height place) {
+            if (place.block() != block) {
+                transactions = chain.transactions(place.block());
+                block = place.block();
+            }
+            ByteString entry = transactions.get((int) place.transaction());
+            ParsedTransaction transaction = TransactionParser.parse(entry);
+            KeyAccess.Write write = Stream.ofNullable(transaction.invocation())
+                    .flatMap(invocation -> invocation.changes().namespaces().stream())
+                    .filter(namespace -> namespace.publicKeys().space().equals(space))
+                    .flatMap(namespace -> namespace.publicKeys().writes().stream())
+                    .filter(next -> next.key().equals(key))
+                    .findFirst()
+                    .orElseThrow(() -> chain.damaged(
+                            "its history names transaction " + place + " for a key that it does not write", null));
+            // The value is copied, or it would keep the whole block in memory.
+            ByteString value = ByteString.copyFrom(write.value().asReadOnlyByteBuffer());
+            return new KeyModification(
+                    place, transaction.id().toStringUtf8(), TransactionParser.time(entry), value, write.isDeletion());
+        }
+    }
+
     /**
      * Reads the next changes.
      *
@@ -47,11 +137,14 @@ final class KeyHistory implements Iterator<KeyModification> {
         return snapshot.read((open, options) -> {
             List<KeyModification> changes = new ArrayList<>();
             try (RocksIterator rows = open.db().newIterator(open.of(Table.HISTORY), options)) {
+                BlockLookup blocks = new BlockLookup();
                 long bytes = 0;
                 for (rows.seekForPrev(from);
                         isAt(rows, from) && changes.size() < limit && bytes < maxBytes;
                         rows.prev()) {
-                    KeyModification change = chain.modification(space, key, StateKeys.place(rows.key()));
+                    Height place = StateKeys.place(rows.key());
+                    byte[] row = rows.value();
+                    KeyModification change = row.length == 0 ? blocks.find(place) : parse(place, row);
                     bytes += change.value().size();
                     changes.add(change);
                 }

@@ -8,7 +8,6 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.CollectionsKey;
 import dev.grapevine.ledger.store.Expiry;
@@ -52,10 +51,7 @@ final class StateBatch {
         for (Expiry begun : block.expiries()) {
             batch.put(open.of(Table.EXPIRIES), StateKeys.expiry(begun), NOTHING);
         }
-        for (ValidatedBlock.HistoryEntry written : block.history()) {
-            byte[] place = StateKeys.history(written.space(), written.key(), new Height(number, written.transaction()));
-            batch.put(open.of(Table.HISTORY), place, NOTHING);
-        }
+        KeyHistory.add(open, batch, block);
         for (var change : block.collections()) {
             addCollections(CollectionsKey.of(change.chaincode(), number), change.definition());
         }

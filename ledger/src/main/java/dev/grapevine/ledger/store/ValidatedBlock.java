@@ -2,6 +2,7 @@ package dev.grapevine.ledger.store;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.CollectionHistory;
+import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.update.Updates;
@@ -38,9 +39,9 @@ public record ValidatedBlock(
     }
 
     /**
-     * A public key that a transaction wrote.
+     * A write of a public key.
      *
      * @param transaction its position in the block
      */
-    public record HistoryEntry(Space space, ByteString key, int transaction) {}
+    public record HistoryEntry(Space space, KeyAccess.Write write, int transaction) {}
 }

@@ -7,16 +7,20 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.EventLoop;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -105,6 +109,14 @@ class ChannelLedgerTest {
         assertThat(transaction.chaincode()).isEqualTo("kvstore");
         assertThat(transaction.writes()).contains(new KeyWrite("kvstore", "m0055", ByteString.copyFromUtf8("new")));
         assertThat(ledger.transaction(transaction.id()).join()).contains(transaction);
+        assertThat(transaction.timestamp()).isAfter(Instant.EPOCH);
+        assertThat(ledger.history("kvstore", "m0055", 1).join())
+                .containsExactly(new KeyModification(
+                        transaction.place(),
+                        transaction.id(),
+                        transaction.timestamp(),
+                        ByteString.copyFromUtf8("new"),
+                        false));
     }
 
     @Test
@@ -169,6 +181,23 @@ class ChannelLedgerTest {
         CompletableFuture<TransactionStatus> never = ledger.committed("never");
         stored.close();
         assertThatThrownBy(() -> never.get(10, TimeUnit.SECONDS)).hasMessageContaining("closed");
+    }
+
+    @Test
+    void tellsTheStatusOfACommittedTransactionWithoutReadingItsBlock() throws Exception {
+        append(1, 40);
+        CommittedTransaction expected =
+                ledger.block(5).join().orElseThrow().transactions().get(0);
+        stored.close();
+        try (BlockStore blocks =
+                BlockStore.open(RecordedChain.CHANNEL, root.resolve(RecordedChain.CHANNEL + "/chain"))) {
+            blocks.write((open, batch) -> batch.delete(open.of(Table.BLOCKS), Keys.number(5)));
+            blocks.sync();
+        }
+        stored = directory.open(RecordedChain.CHANNEL, loop, SETTINGS);
+
+        assertThat(new ChannelLedger(stored, executor).committed(expected.id()).get(60, TimeUnit.SECONDS))
+                .isEqualTo(new TransactionStatus(Height.ofBlock(5), expected.code()));
     }
 
     /** Keeps what it gets. */
