@@ -11,6 +11,7 @@ import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.Simulator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,6 +88,8 @@ final class Execution implements AutoCloseable {
                 throw new EndorsementException("no channel is named");
             }
             return launch(name, input, channel, simulator);
+        } catch (RetryLaterException e) {
+            return e.ready().thenComposeAsync(ready -> run(name, input, channel, simulator), lane);
         } catch (EndorsementException | IllegalStateException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -9,6 +9,7 @@ import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Rejection;
@@ -132,6 +133,7 @@ public final class LifecycleChaincode {
      * @param proposal whose creator must have the right to call
      * @param arguments the name of the function and its argument
      * @param channel the channel in which it is called, and what it reads and writes there; null for the peer as a whole
+     * @throws RetryLaterException if an approval that the call reads is still being pulled from another peer
      */
     public CompletableFuture<Response> call(
             UnpackedProposal proposal,
@@ -165,6 +167,8 @@ public final class LifecycleChaincode {
             return no(NOT_FOUND, String.valueOf(e.getMessage()));
         } catch (InvalidProtocolBufferException e) {
             return failed(name, "could not decode input arg for *lifecycle.Invocation." + name + ": " + e.getMessage());
+        } catch (RetryLaterException e) {
+            throw e;
         } catch (EndorsementException e) {
             return failed(name, e.text());
         }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.GetState;
 import org.hyperledger.fabric.protos.peer.GetStateByRange;
+import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionArgs;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -103,6 +104,21 @@ class PrivateRequestsTest {
 
         assertThat(peer.said).extracting(ChaincodeMessage::getType).containsExactly(ChaincodeMessage.Type.ERROR);
         assertThat(peer.openMoments).isZero();
+    }
+
+    @Test
+    void aQueryOfTheLifecycleWaitsForAnApproval() {
+        CompletableFuture<Answer> answer = peer.propose(proposal(
+                "_lifecycle",
+                ByteString.copyFromUtf8("QueryApprovedChaincodeDefinition"),
+                QueryApprovedChaincodeDefinitionArgs.newBuilder().setName("shop").setSequence(1).build().toByteString()));
+        assertThat(answer).isNotDone();
+
+        arrival.complete(true);
+        peer.work();
+
+        assertThat(answer).isCompleted();
+        assertThat(answer.join().response().getMessage()).doesNotContain("not yet");
     }
 
     @Test

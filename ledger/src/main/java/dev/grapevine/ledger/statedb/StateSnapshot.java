@@ -37,6 +37,7 @@ public final class StateSnapshot implements AutoCloseable {
     private final BlockStore chain;
     private final RocksTables tables;
     private final Snapshot snapshot;
+    private volatile boolean closed;
 
     StateSnapshot(BlockStore chain) {
         this.chain = chain;
@@ -51,8 +52,12 @@ public final class StateSnapshot implements AutoCloseable {
         T from(RocksTables open, ReadOptions options) throws RocksDBException;
     }
 
-    /** Runs a read; throws an {@link EndorsementException} if the snapshot has ended with a reopening of the database. */
+    /** Runs a read; throws an {@link EndorsementException} if the snapshot is closed, or has ended with a reopening of the database. */
     public <T> T read(Read<T> action) {
+        if (closed) {
+            // RocksDB would read freed memory.
+            throw new EndorsementException("the simulation has ended");
+        }
         return chain.use(open -> {
             if (open != tables) {
                 throw new EndorsementException("the ledger of this peer was opened anew meanwhile; ask again");
@@ -118,9 +123,10 @@ public final class StateSnapshot implements AutoCloseable {
     @Override
     public void close() {
         chain.ifOpen(open -> {
-            if (open == tables) {
+            if (open == tables && !closed) {
                 open.db().releaseSnapshot(snapshot);
             }
         });
+        closed = true;
     }
 }

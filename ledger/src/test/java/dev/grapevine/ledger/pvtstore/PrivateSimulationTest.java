@@ -95,6 +95,15 @@ class PrivateSimulationTest {
     }
 
     @Test
+    void readsNothingAfterItsEnd() {
+        Simulator simulation = simulation();
+        simulation.close();
+        simulation.close();
+
+        assertThatThrownBy(() -> get(simulation, "k1")).hasMessage("the simulation has ended");
+    }
+
+    @Test
     void isToldToRetryAValueThatIsBeingPulled() {
         Height place = channel.writeWithout("ours", SECRET);
 
