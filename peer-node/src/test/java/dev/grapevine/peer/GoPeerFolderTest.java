@@ -4,8 +4,8 @@ import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.node.NodeResources;

@@ -3,10 +3,10 @@ package dev.grapevine.chaincode.conversation;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.ChaincodeCollections;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
-import dev.grapevine.chaincode.definition.ChaincodeParameters.Field;
-import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.ledger.definition.DefinitionKeys;
+import dev.grapevine.ledger.definition.DefinitionKeys.Field;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Space;
@@ -79,7 +79,7 @@ final class PrivateAccess {
     }
 
     private EndorsementException undefined(String collection, Use use) {
-        boolean vague = use == Use.HASH || collection.startsWith(ChaincodeCollections.IMPLICIT);
+        boolean vague = use == Use.HASH || collection.startsWith(DefinitionKeys.IMPLICIT);
         return new EndorsementException(
                 vague
                         ? "collection [" + collection + "] not defined in the collection config for chaincode ["

@@ -3,6 +3,7 @@ package dev.grapevine.chaincode.definition;
 import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,9 +19,6 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
  * @param all in this order
  */
 public record ChaincodeCollections(List<StaticCollectionConfig> all) {
-    /** What the collections of organisations begin with. */
-    public static final String IMPLICIT = "_implicit_org_";
-
     /**
      * The peers that get private data of this peer's own organisation at an endorsement.
      *
@@ -43,7 +41,7 @@ public record ChaincodeCollections(List<StaticCollectionConfig> all) {
     private static StaticCollectionConfig implicit(ApplicationSection.Organisation organisation, OwnCollection own) {
         String mspId = organisation.msp().id().name();
         StaticCollectionConfig.Builder collection = StaticCollectionConfig.newBuilder()
-                .setName(IMPLICIT + mspId)
+                .setName(DefinitionKeys.IMPLICIT + mspId)
                 .setMemberOrgsPolicy(CollectionPolicyConfig.newBuilder()
                         .setSignaturePolicy(
                                 SignaturePolicy.outOf(1, List.of(SignaturePolicy.role(mspId, MSPRoleType.MEMBER)))));

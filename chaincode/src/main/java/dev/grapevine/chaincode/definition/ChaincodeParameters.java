@@ -3,6 +3,7 @@ package dev.grapevine.chaincode.definition;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import dev.grapevine.ledger.definition.DefinitionKeys.Field;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import java.util.EnumMap;
 import java.util.Map;
@@ -28,24 +29,6 @@ public record ChaincodeParameters(
 
     private static final String VALIDATION_PLUGIN = "vscc";
     private static final String POLICY = "/Channel/Application/Endorsement";
-
-    /** The fields under which a definition is stored, in the order in which Fabric names them. */
-    public enum Field {
-        ENDORSEMENT_INFO("EndorsementInfo"),
-        VALIDATION_INFO("ValidationInfo"),
-        COLLECTIONS("Collections");
-
-        private final String text;
-
-        Field(String text) {
-            this.text = text;
-        }
-
-        /** As it stands in keys. */
-        public String text() {
-            return text;
-        }
-    }
 
     /** The parameters in the arguments of an approval, with Fabric's defaults for what is left out. */
     public static ChaincodeParameters of(ApproveChaincodeDefinitionForMyOrgArgs arguments) {

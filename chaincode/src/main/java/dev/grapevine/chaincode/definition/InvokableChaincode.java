@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.definition;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.KeyCursor;

@@ -2,7 +2,8 @@ package dev.grapevine.chaincode.definition;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.chaincode.definition.ChaincodeParameters.Field;
+import dev.grapevine.ledger.definition.DefinitionKeys;
+import dev.grapevine.ledger.definition.DefinitionKeys.Field;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;

@@ -2,11 +2,11 @@ package dev.grapevine.chaincode.endorse;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
-import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.Hex;

@@ -1,12 +1,12 @@
 package dev.grapevine.chaincode.endorse;
 
-import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.lifecycle.ChannelDefinitions;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.JoinedChannels;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.Simulator;

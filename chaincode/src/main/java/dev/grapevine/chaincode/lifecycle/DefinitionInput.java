@@ -1,8 +1,8 @@
 package dev.grapevine.chaincode.lifecycle;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;

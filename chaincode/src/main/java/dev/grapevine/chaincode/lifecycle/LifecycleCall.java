@@ -2,10 +2,10 @@ package dev.grapevine.chaincode.lifecycle;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.Protocol;
-import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.StateEntry;

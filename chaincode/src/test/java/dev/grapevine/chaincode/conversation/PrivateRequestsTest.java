@@ -111,7 +111,11 @@ class PrivateRequestsTest {
         CompletableFuture<Answer> answer = peer.propose(proposal(
                 "_lifecycle",
                 ByteString.copyFromUtf8("QueryApprovedChaincodeDefinition"),
-                QueryApprovedChaincodeDefinitionArgs.newBuilder().setName("shop").setSequence(1).build().toByteString()));
+                QueryApprovedChaincodeDefinitionArgs.newBuilder()
+                        .setName("shop")
+                        .setSequence(1)
+                        .build()
+                        .toByteString()));
         assertThat(answer).isNotDone();
 
         arrival.complete(true);

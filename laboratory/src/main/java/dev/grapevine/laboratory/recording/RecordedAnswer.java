@@ -2,8 +2,8 @@ package dev.grapevine.laboratory.recording;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import dev.grapevine.chaincode.definition.DefinitionKeys;
 import dev.grapevine.chaincode.endorse.Answer;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,23 +1,25 @@
 package dev.grapevine.ledger.compose;
 
 import com.google.protobuf.ByteString;
-import java.util.List;
+import dev.grapevine.ledger.definition.DefinitionKeys;
+import dev.grapevine.ledger.definition.DefinitionKeys.Field;
+import java.util.EnumMap;
+import java.util.Map;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeEndorsementInfo;
 import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeValidationInfo;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
-import org.hyperledger.fabric.protos.peer.lifecycle.StateMetadata;
 
 /** The writes of the lifecycle when a chaincode definition is committed. */
 public final class DefinitionChanges {
     /** Under whose name definitions are kept, and who must be invoked to change them. */
-    public static final String LIFECYCLE = "_lifecycle";
+    public static final String LIFECYCLE = DefinitionKeys.LIFECYCLE;
 
     private DefinitionChanges() {}
 
     /** The key that changes with each new definition; whatever a chaincode simulates begins with reading it. */
     public static String sequenceKey(String chaincode) {
-        return "namespaces/fields/" + chaincode + "/Sequence";
+        return DefinitionKeys.sequence(chaincode).toStringUtf8();
     }
 
     /**
@@ -38,21 +40,21 @@ public final class DefinitionChanges {
                 .setValidationParameter(policy)
                 .build()
                 .toByteString();
-        String fields = "namespaces/fields/" + chaincode + "/";
-        return ChaincodeChanges.of(LIFECYCLE)
-                .write(
-                        "namespaces/metadata/" + chaincode,
-                        StateMetadata.newBuilder()
-                                .setDatatype("ChaincodeDefinition")
-                                .addAllFields(List.of("Sequence", "EndorsementInfo", "ValidationInfo", "Collections"))
-                                .build()
-                                .toByteString())
+        ChaincodeChanges changes = ChaincodeChanges.of(LIFECYCLE)
+                .write(DefinitionKeys.metadata(chaincode).toStringUtf8(), DefinitionKeys.DEFINITION)
                 .write(
                         sequenceKey(chaincode),
-                        StateData.newBuilder().setInt64(sequence).build().toByteString())
-                .write(fields + "EndorsementInfo", bytes(endorsement))
-                .write(fields + "ValidationInfo", bytes(validation))
-                .write(fields + "Collections", bytes(collections.toByteString()));
+                        StateData.newBuilder().setInt64(sequence).build().toByteString());
+        new EnumMap<>(Map.of(
+                        Field.ENDORSEMENT_INFO,
+                        endorsement,
+                        Field.VALIDATION_INFO,
+                        validation,
+                        Field.COLLECTIONS,
+                        collections.toByteString()))
+                .forEach((field, value) ->
+                        changes.write(DefinitionKeys.field(chaincode, field).toStringUtf8(), bytes(value)));
+        return changes;
     }
 
     private static ByteString bytes(ByteString value) {

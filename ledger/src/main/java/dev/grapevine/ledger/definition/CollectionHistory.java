@@ -16,10 +16,6 @@ import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
 
 /** The collections of a chaincode as they are from a block on: snapshots hold them for every block that defined any. */
 public final class CollectionHistory {
-    private static final ByteString FIELDS = ByteString.copyFromUtf8("namespaces/fields/");
-    private static final ByteString SEQUENCE = ByteString.copyFromUtf8("/Sequence");
-    private static final ByteString COLLECTIONS = ByteString.copyFromUtf8("/Collections");
-
     private CollectionHistory() {}
 
     /**
@@ -32,22 +28,21 @@ public final class CollectionHistory {
     /** The changes of a block: one entry for each chaincode that it defines and that has collections. */
     public static List<Change> changes(WorldState before, Updates updates) {
         List<Change> changes = new ArrayList<>();
-        for (ByteString key : updates.of(StoredDefinitions.LIFECYCLE).keySet()) {
-            if (key.startsWith(FIELDS) && key.endsWith(SEQUENCE) && key.size() > FIELDS.size() + SEQUENCE.size()) {
-                ByteString chaincode = key.substring(FIELDS.size(), key.size() - SEQUENCE.size());
+        for (ByteString key : updates.of(DefinitionKeys.SPACE).keySet()) {
+            DefinitionKeys.nameInSequence(key).ifPresent(chaincode -> {
                 ByteString definition = collections(chaincode, before, updates);
                 if (!definition.isEmpty() && !chaincode.toStringUtf8().contains("/")) {
                     changes.add(new Change(chaincode, definition));
                 }
-            }
+            });
         }
         return changes;
     }
 
     private static ByteString collections(ByteString chaincode, WorldState before, Updates updates) {
-        ByteString key = FIELDS.concat(chaincode).concat(COLLECTIONS);
-        StateEntry changed = updates.get(StoredDefinitions.LIFECYCLE, key);
-        StateEntry entry = changed == null ? before.get(StoredDefinitions.LIFECYCLE, key) : changed;
+        ByteString key = DefinitionKeys.field(chaincode, DefinitionKeys.Field.COLLECTIONS);
+        StateEntry changed = updates.get(DefinitionKeys.SPACE, key);
+        StateEntry entry = changed == null ? before.get(DefinitionKeys.SPACE, key) : changed;
         if (entry == null) {
             return ByteString.EMPTY;
         }

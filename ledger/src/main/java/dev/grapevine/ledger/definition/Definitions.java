@@ -22,7 +22,7 @@ public final class Definitions {
     /** The validation that comes with Fabric. Others are programs that each peer's operator adds. */
     private static final ByteString BUILT_IN_PLUGIN = ByteString.copyFromUtf8("vscc");
 
-    private static final ByteString OF_ORGANISATION = ByteString.copyFromUtf8("_implicit_org_");
+    private static final ByteString OF_ORGANISATION = ByteString.copyFromUtf8(DefinitionKeys.IMPLICIT);
 
     private final StoredDefinitions stored;
     private final BuiltInPolicies builtIn;
@@ -35,7 +35,7 @@ public final class Definitions {
 
     /** Whether definitions are among the keys of this space. */
     public static boolean areIn(Space space) {
-        return space.equals(StoredDefinitions.LIFECYCLE) || space.equals(StoredDefinitions.LEGACY);
+        return space.equals(DefinitionKeys.SPACE) || space.equals(DefinitionKeys.LEGACY_SPACE);
     }
 
     /** To be called when a committed block has changed keys of such a space. */
@@ -132,7 +132,7 @@ public final class Definitions {
         if (known != null) {
             return known;
         }
-        Optional<Definition> found = chaincode.equals(StoredDefinitions.LIFECYCLE.namespace())
+        Optional<Definition> found = chaincode.equals(DefinitionKeys.SPACE.namespace())
                 ? Optional.of(new Definition("1", BUILT_IN_PLUGIN, builtIn.ofLifecycle(), false, Map.of()))
                 : stored.find(chaincode);
         if (remembered.size() >= MAX_REMEMBERED) {

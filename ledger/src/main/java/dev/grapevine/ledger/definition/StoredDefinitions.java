@@ -6,7 +6,6 @@ import dev.grapevine.ledger.form.DeepStack;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.form.UndecidableException;
-import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import java.io.IOException;
@@ -26,10 +25,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.StateMetadata;
 
 /** Reads the definitions of chaincodes out of the world state, where the lifecycle or, before release 2.0, LSCC has put them. */
 record StoredDefinitions(WorldState state) {
-    static final Space LIFECYCLE = Space.ofPublic("_lifecycle");
-    static final Space LEGACY = Space.ofPublic("lscc");
-
-    private static final ByteString DATATYPE = ByteString.copyFromUtf8("ChaincodeDefinition");
+    private static final ByteString DATATYPE = ByteString.copyFromUtf8(DefinitionKeys.DEFINITION_TYPE);
     private static final int MAX_NESTED = 10_000;
 
     private static final MessageType METADATA = MessageType.of(StateMetadata.getDescriptor());
@@ -48,7 +44,7 @@ record StoredDefinitions(WorldState state) {
     }
 
     private Optional<Definition> ofLifecycle(ByteString chaincode) {
-        StateEntry stored = state.get(LIFECYCLE, key("namespaces/metadata/", chaincode, ""));
+        StateEntry stored = state.get(DefinitionKeys.SPACE, DefinitionKeys.metadata(chaincode));
         if (stored == null) {
             return Optional.empty();
         }
@@ -56,12 +52,12 @@ record StoredDefinitions(WorldState state) {
         if (!metadata.bytes(StateMetadata.DATATYPE_FIELD_NUMBER).equals(DATATYPE)) {
             throw undecidable(chaincode, "it is not of the type " + DATATYPE.toStringUtf8());
         }
-        long sequence =
-                field(chaincode, "Sequence", StateData.INT64_FIELD_NUMBER).number(StateData.INT64_FIELD_NUMBER);
-        read(ENDORSEMENT, bytes(chaincode, "EndorsementInfo"), chaincode);
-        Fields validation = read(VALIDATION, bytes(chaincode, "ValidationInfo"), chaincode);
+        long sequence = field(chaincode, DefinitionKeys.sequence(chaincode), StateData.INT64_FIELD_NUMBER)
+                .number(StateData.INT64_FIELD_NUMBER);
+        read(ENDORSEMENT, bytes(chaincode, DefinitionKeys.Field.ENDORSEMENT_INFO), chaincode);
+        Fields validation = read(VALIDATION, bytes(chaincode, DefinitionKeys.Field.VALIDATION_INFO), chaincode);
         ByteString policy = validation.bytes(ChaincodeValidationInfo.VALIDATION_PARAMETER_FIELD_NUMBER);
-        ByteString collections = bytes(chaincode, "Collections");
+        ByteString collections = bytes(chaincode, DefinitionKeys.Field.COLLECTIONS);
         return Optional.of(new Definition(
                 Long.toString(sequence),
                 validation.bytes(ChaincodeValidationInfo.VALIDATION_PLUGIN_FIELD_NUMBER),
@@ -71,28 +67,30 @@ record StoredDefinitions(WorldState state) {
     }
 
     /** A field of a definition; one that is absent, or of no type, reads as empty. */
-    private Fields field(ByteString chaincode, String name, int type) {
-        StateEntry stored = state.get(LIFECYCLE, key("namespaces/fields/", chaincode, "/" + name));
+    private Fields field(ByteString chaincode, ByteString key, int type) {
+        StateEntry stored = state.get(DefinitionKeys.SPACE, key);
         Fields data = read(FIELD, stored == null ? ByteString.EMPTY : stored.value(), chaincode);
         for (int other = StateData.INT64_FIELD_NUMBER; other <= StateData.STRING_FIELD_NUMBER; other++) {
             if (other != type && data.has(other)) {
-                throw undecidable(chaincode, "its field " + name + " has the wrong type");
+                throw undecidable(chaincode, "its field " + key.toStringUtf8() + " has the wrong type");
             }
         }
         return data;
     }
 
-    private ByteString bytes(ByteString chaincode, String name) {
-        return field(chaincode, name, StateData.BYTES_FIELD_NUMBER).bytes(StateData.BYTES_FIELD_NUMBER);
+    private ByteString bytes(ByteString chaincode, DefinitionKeys.Field name) {
+        return field(chaincode, DefinitionKeys.field(chaincode, name), StateData.BYTES_FIELD_NUMBER)
+                .bytes(StateData.BYTES_FIELD_NUMBER);
     }
 
     private Optional<Definition> ofLegacy(ByteString chaincode) {
-        StateEntry stored = state.get(LEGACY, chaincode);
+        StateEntry stored = state.get(DefinitionKeys.LEGACY_SPACE, chaincode);
         if (stored == null) {
             return Optional.empty();
         }
         Fields data = read(LEGACY_DATA, stored.value(), chaincode);
-        StateEntry collections = state.get(LEGACY, key("", chaincode, "~collection"));
+        StateEntry collections =
+                state.get(DefinitionKeys.LEGACY_SPACE, chaincode.concat(ByteString.copyFromUtf8("~collection")));
         return Optional.of(new Definition(
                 data.bytes(ChaincodeData.VERSION_FIELD_NUMBER).toStringUtf8(),
                 data.bytes(ChaincodeData.VSCC_FIELD_NUMBER),
@@ -158,10 +156,6 @@ record StoredDefinitions(WorldState state) {
             throw undecidable(chaincode, "it cannot be read");
         }
         return fields;
-    }
-
-    private static ByteString key(String prefix, ByteString chaincode, String suffix) {
-        return ByteString.copyFromUtf8(prefix).concat(chaincode).concat(ByteString.copyFromUtf8(suffix));
     }
 
     private static UndecidableException undecidable(ByteString chaincode, String why) {

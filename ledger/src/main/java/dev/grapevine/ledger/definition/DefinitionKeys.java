@@ -1,8 +1,9 @@
-package dev.grapevine.chaincode.definition;
+package dev.grapevine.ledger.definition;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Space;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateMetadata;
 
@@ -22,25 +23,49 @@ public final class DefinitionKeys {
 
     private static final String FIELDS = "namespaces/fields/";
     private static final String SOURCES = "chaincode-sources/";
-    private static final String IMPLICIT = "_implicit_org_";
+    private static final String SEQUENCE = "Sequence";
+    private static final ByteString FIELDS_START = ByteString.copyFromUtf8(FIELDS);
+    private static final ByteString SEQUENCE_END = ByteString.copyFromUtf8("/" + SEQUENCE);
+
+    /** The beginning of the name of an organisation's implicit collection. */
+    public static final String IMPLICIT = "_implicit_org_";
+
+    static final Space SPACE = Space.ofPublic(NAMESPACE);
+    static final Space LEGACY_SPACE = Space.ofPublic(LEGACY);
+
+    /** The data type in the metadata of a definition. */
+    static final String DEFINITION_TYPE = "ChaincodeDefinition";
 
     /** Says that an approval is there, and which fields it has. */
     public static final ByteString PARAMETERS = metadata(
-            "ChaincodeParameters",
-            Stream.of(ChaincodeParameters.Field.values())
-                    .map(ChaincodeParameters.Field::text)
-                    .toList());
+            "ChaincodeParameters", Stream.of(Field.values()).map(Field::text).toList());
 
     /** Says that a definition is there, and which fields it has. */
     public static final ByteString DEFINITION = metadata(
-            "ChaincodeDefinition",
-            Stream.concat(
-                            Stream.of("Sequence"),
-                            Stream.of(ChaincodeParameters.Field.values()).map(ChaincodeParameters.Field::text))
+            DEFINITION_TYPE,
+            Stream.concat(Stream.of(SEQUENCE), Stream.of(Field.values()).map(Field::text))
                     .toList());
 
     /** Says that an organisation has named a package for an approval. */
     public static final ByteString LOCAL_PACKAGE = metadata("ChaincodeLocalPackage", List.of("PackageID"));
+
+    /** The fields under which a definition is stored, in the order in which Fabric names them. */
+    public enum Field {
+        ENDORSEMENT_INFO("EndorsementInfo"),
+        VALIDATION_INFO("ValidationInfo"),
+        COLLECTIONS("Collections");
+
+        private final String text;
+
+        Field(String text) {
+            this.text = text;
+        }
+
+        /** As it stands in keys. */
+        public String text() {
+            return text;
+        }
+    }
 
     private DefinitionKeys() {}
 
@@ -53,15 +78,36 @@ public final class DefinitionKeys {
     }
 
     public static ByteString metadata(String name) {
-        return ByteString.copyFromUtf8(METADATA + name);
+        return metadata(ByteString.copyFromUtf8(name));
     }
 
-    public static ByteString field(String name, ChaincodeParameters.Field field) {
-        return ByteString.copyFromUtf8(FIELDS + name + "/" + field.text());
+    /** Validation takes names as bytes, since a transaction may use a name that is not UTF-8. */
+    static ByteString metadata(ByteString name) {
+        return ByteString.copyFromUtf8(METADATA).concat(name);
+    }
+
+    public static ByteString field(String name, Field field) {
+        return field(ByteString.copyFromUtf8(name), field);
+    }
+
+    static ByteString field(ByteString name, Field field) {
+        return FIELDS_START.concat(name).concat(ByteString.copyFromUtf8("/" + field.text()));
     }
 
     public static ByteString sequence(String name) {
-        return ByteString.copyFromUtf8(FIELDS + name + "/Sequence");
+        return sequence(ByteString.copyFromUtf8(name));
+    }
+
+    static ByteString sequence(ByteString name) {
+        return FIELDS_START.concat(name).concat(SEQUENCE_END);
+    }
+
+    /** The name in a key that {@link #sequence} makes; empty for any other key. */
+    static Optional<ByteString> nameInSequence(ByteString key) {
+        int end = key.size() - SEQUENCE_END.size();
+        return key.startsWith(FIELDS_START) && key.endsWith(SEQUENCE_END) && end > FIELDS_START.size()
+                ? Optional.of(key.substring(FIELDS_START.size(), end))
+                : Optional.empty();
     }
 
     public static ByteString packageMetadata(String approval) {
