@@ -29,11 +29,6 @@ import org.jspecify.annotations.Nullable;
  * the bounds, and {@link InboundConnections} decides which connection is cut off at a bound.
  */
 public final class Admission {
-    /** Streams that a client may reset within the window before its connection is cut; giving up a call resets one stream. */
-    private static final int RESETS = 1000;
-
-    private static final int RESETS_SECONDS = 30;
-
     private final AdmissionLimits limits;
     private final InboundConnections connections;
     private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
@@ -82,8 +77,7 @@ public final class Admission {
                 })
                 .addTransportFilter(new Greeting())
                 .intercept(new ServiceLimit(Integer.MAX_VALUE))
-                .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS)
-                .maxRstFramesPerWindow(RESETS, RESETS_SECONDS);
+                .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Hosts whose handshakes the bundled BoringSSL has failed at. */
@@ -171,9 +165,8 @@ public final class Admission {
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             SslHandler tls = context.pipeline().get(SslHandler.class);
-            // Of a connection that was closed without a word only the next handlers will say that its handshake has
-            // failed.
-            if (tls != null && tls.handshakeFuture().cause() != null) {
+            if (tls != null
+                    && JdkTlsFallback.lacksCertificate(tls.handshakeFuture().cause())) {
                 connections.rareClients().set(connection.host(), tls.engine() instanceof ReferenceCountedOpenSslEngine);
             }
             context.fireChannelInactive();
@@ -188,6 +181,10 @@ public final class Admission {
                     transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), transport.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)));
             if (arrival == null) {
                 return transport;
+            }
+            SslHandler tls = arrival.channel().pipeline().get(SslHandler.class);
+            if (tls != null && tls.engine().getNeedClientAuth()) {
+                arrival.connection().authenticate();
             }
             RequestFrames.watch(
                     connections,

@@ -23,13 +23,15 @@ public record CallThreads(Executor services, BooleanSupplier hasRoom) implements
         if (GossipMethods.SERVICE.equals(method.getServiceName())) {
             return Runnable::run;
         }
+        InboundCall request = InboundCall.of(call, headers);
+        Executor threads = request == null ? services : task -> request.execute(task, services);
         if (method.getType() != MethodDescriptor.MethodType.UNARY || !hasRoom.getAsBoolean()) {
-            return services;
+            return threads;
         }
         AtomicBoolean started = new AtomicBoolean();
         return task -> {
             if (started.getAndSet(true)) {
-                services.execute(task);
+                threads.execute(task);
             } else {
                 task.run();
             }

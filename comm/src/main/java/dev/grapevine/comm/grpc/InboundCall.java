@@ -6,6 +6,7 @@ import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,12 @@ final class InboundCall {
     private final Runnable reset;
     private long held = COST;
     private boolean served;
+    private boolean wasServed;
     private boolean over;
+
+    /** gRPC's task for this call while it waits for a thread. It holds the messages that have arrived. */
+    private @Nullable Runnable queued;
+
     private long waitingSince = System.nanoTime();
     private volatile boolean trusted;
     private volatile boolean cancelled;
@@ -71,12 +77,36 @@ final class InboundCall {
             connections.note(connection, -held, served ? 0 : 1);
             held = 0;
             served = true;
+            wasServed = true;
         }
+    }
+
+    /** Whether a service has ever had a complete request of this call. */
+    synchronized boolean wasServed() {
+        return wasServed;
+    }
+
+    /**
+     * Has gRPC's next task for this call run; gRPC has one at a time. If the call ends before it was served, the task is dropped with its
+     * request, for which nobody is charged from then on.
+     */
+    void execute(Runnable task, Executor threads) {
+        synchronized (this) {
+            queued = task;
+        }
+        threads.execute(() -> dequeue().run());
+    }
+
+    private synchronized Runnable dequeue() {
+        Runnable task = queued;
+        queued = null;
+        return task == null ? () -> {} : task;
     }
 
     /** The caller has proven its identity, so the call's bytes are no longer charged. */
     void trust() {
         trusted = true;
+        connection.authenticate();
         serve();
     }
 
@@ -139,6 +169,9 @@ final class InboundCall {
     synchronized void end() {
         if (!over) {
             over = true;
+            if (!wasServed && held > COST) {
+                queued = null;
+            }
             connections.note(connection, -held, served ? -1 : 0);
             read();
         }

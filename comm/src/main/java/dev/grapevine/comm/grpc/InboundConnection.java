@@ -19,6 +19,7 @@ final class InboundConnection {
     /** Bytes that the others hold. */
     long held;
 
+    private volatile boolean authenticated;
     private volatile long heard = System.nanoTime();
     private final String address;
     private final String host;
@@ -54,6 +55,15 @@ final class InboundConnection {
 
     long held() {
         return held;
+    }
+
+    /** The client has proven an identity, by a trusted TLS certificate or by gossip's handshake. */
+    void authenticate() {
+        authenticated = true;
+    }
+
+    boolean isAuthenticated() {
+        return authenticated;
     }
 
     void hear() {

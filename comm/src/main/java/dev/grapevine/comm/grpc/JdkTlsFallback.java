@@ -2,6 +2,8 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.proto.BoundedMap;
 import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sides with which the next TLS handshake is for Java's implementation, because the last one has failed with the bundled BoringSSL as it does
@@ -10,7 +12,17 @@ import java.util.Map;
 final class JdkTlsFallback {
     private static final int CAPACITY = 1000;
 
+    /** How BoringSSL and Java report that a client has sent no certificate, or has given up because it could send none. */
+    private static final Pattern NO_CERTIFICATE = Pattern.compile(
+            "PEER_DID_NOT_RETURN_A_CERTIFICATE|ALERT_HANDSHAKE_FAILURE|ALERT_INTERNAL_ERROR|Empty client certificate chain");
+
     private final Map<String, Boolean> sides = BoundedMap.ofLastPut(CAPACITY);
+
+    /** Whether a server's handshake has failed as it does with a rare key. An untrusted certificate or a port scan says nothing about keys. */
+    static boolean lacksCertificate(@Nullable Throwable failure) {
+        return failure != null
+                && NO_CERTIFICATE.matcher(String.valueOf(failure.getMessage())).find();
+    }
 
     synchronized boolean contains(String side) {
         return sides.containsKey(side);

@@ -12,6 +12,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecor
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
+import java.time.Duration;
 
 /**
  * Sees each HTTP/2 frame of a connection before gRPC does, which collects a whole message before it tells anybody. On the connection's
@@ -21,11 +22,18 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     /** The cost of a frame beside its bytes, so that many small ones are no cheaper than they are. */
     private static final int FRAME = 256;
 
+    /** Streams that an unauthenticated client may have reset within the window before a service has seen their requests. */
+    private static final int RESETS = 1000;
+
+    private static final Duration RESETS_WINDOW = Duration.ofSeconds(30);
+
     private final Http2ConnectionHandler http2;
     private final InboundConnections connections;
     private final InboundConnection connection;
     private final int introduction;
     private final Http2LocalFlowController window;
+    private long resetsSince = System.nanoTime();
+    private int resets;
 
     private RequestFrames(
             InboundConnections connections,
@@ -56,15 +64,37 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         http2.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
-                frames.end(stream.id());
+                frames.end(stream);
             }
         });
     }
 
-    private void end(int streamId) {
-        InboundCall request = connection.requests.remove(streamId);
-        if (request != null) {
-            request.end();
+    private void end(Http2Stream stream) {
+        InboundCall request = connection.requests.remove(stream.id());
+        if (request == null) {
+            return;
+        }
+        request.end();
+        // A client can also make us reset a stream, with an invalid frame.
+        if ((request.isCancelled() || stream.isResetSent()) && !request.wasServed() && !connection.isAuthenticated()) {
+            countReset();
+        }
+    }
+
+    /** gRPC's own limit counts every reset, although a Go client ends each of its streams with one. */
+    private void countReset() {
+        long now = System.nanoTime();
+        if (now - resetsSince > RESETS_WINDOW.toNanos()) {
+            resetsSince = now;
+            resets = 0;
+        }
+        if (++resets > RESETS) {
+            connections.refuse(
+                    connection,
+                    new Rejection(
+                            "too-many-resets",
+                            "it reset more than " + RESETS + " unserved calls within " + RESETS_WINDOW.toSeconds()
+                                    + " s"));
         }
     }
 

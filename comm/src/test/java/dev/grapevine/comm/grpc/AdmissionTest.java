@@ -216,6 +216,7 @@ class AdmissionTest {
             // as it should be
         }
 
+        assertThat(refusal(server)).isEqualTo("too-many-resets");
         assertThat(stranger.awaitEnd()).isTrue();
         assertThat(server.ask("hello")).isEqualTo("hello");
     }

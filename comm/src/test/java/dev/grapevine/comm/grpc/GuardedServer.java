@@ -15,9 +15,12 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -43,14 +46,24 @@ final class GuardedServer implements AutoCloseable {
     /** Requests that have been answered: they take up no place any more. */
     final BlockingQueue<String> answered = new LinkedBlockingQueue<>();
 
+    /** The calls that have begun; a call is collected once its request is no longer held. */
+    final BlockingQueue<WeakReference<Object>> begun = new LinkedBlockingQueue<>();
+
     private final NettyThreads threads = NettyThreads.create(1);
     private final Server server;
 
     GuardedServer(AdmissionLimits limits) throws IOException {
+        this(limits, ForkJoinPool.commonPool());
+    }
+
+    /** @param services runs the services' part of calls */
+    GuardedServer(AdmissionLimits limits, Executor services) throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .bossEventLoopGroup(threads.group())
                 .workerEventLoopGroup(threads.group())
+                .directExecutor()
+                .callExecutor(new CallThreads(services, () -> true))
                 .flowControlWindow(1 << 20)
                 .maxInboundMessageSize(100 << 20)
                 .addService(ServerServiceDefinition.builder(GossipMethods.SERVICE)
@@ -80,6 +93,7 @@ final class GuardedServer implements AutoCloseable {
     }
 
     private ServerCall.Listener<ByteString> serve(ServerCall<ByteString, ByteString> call, Metadata headers) {
+        begun.add(new WeakReference<>(call));
         call.request(1);
         return new ServerCall.Listener<>() {
             private ByteString request = ByteString.EMPTY;

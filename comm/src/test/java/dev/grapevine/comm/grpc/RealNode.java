@@ -41,6 +41,7 @@ final class RealNode implements AutoCloseable {
     final BlockingQueue<PkiId> dead = new LinkedBlockingQueue<>();
     final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     final BlockingQueue<String> cutOff = new LinkedBlockingQueue<>();
+    final Admission admission;
     final EventLoop loop;
     final GrpcTransport transport;
     final GossipComm comm;
@@ -62,12 +63,13 @@ final class RealNode implements AutoCloseable {
                 .bossEventLoopGroup(threads.group())
                 .workerEventLoopGroup(threads.group())
                 .addService(transport.service());
+        admission = new Admission(limits, (from, why) -> cutOff.add(why.reason()));
         transport.configure(
                 builder,
                 new CallThreads(
                         other -> failures.add(new AssertionError("gossip needs no thread of the services for clients")),
                         () -> true),
-                new Admission(limits, (from, why) -> cutOff.add(why.reason())));
+                admission);
         try {
             server = builder.build().start();
         } catch (IOException e) {
