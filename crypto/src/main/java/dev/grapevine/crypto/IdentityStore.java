@@ -135,12 +135,15 @@ public final class IdentityStore {
                 .toList();
     }
 
-    /** Validates everything again, after a configuration changed; returns what had to go. */
+    /**
+     * Validates everything again, after a configuration changed; returns what had to go. Our own identity stays: nobody would send it to us
+     * again, and a channel that refuses it may learn of our CA in a later block.
+     */
     public List<PkiId> revalidate() {
         return removeIf(entry -> {
             Verdict<ValidIdentity> again = crypto.validate(entry.identity.serialized());
             again.accepted().ifPresent(valid -> entry.identity = valid);
-            return !again.isAccepted();
+            return !again.isAccepted() && !entry.identity.pkiId().equals(self);
         });
     }
 

@@ -131,6 +131,14 @@ class IdentityStoreTest {
     }
 
     @Test
+    void keepsItsOwnIdentityThroughAConfigurationThatRefusesIt() {
+        crypto.revoke(self.pkiId());
+
+        assertThat(store.revalidate()).isEmpty();
+        assertThat(store.get(self.pkiId(), START)).isPresent();
+    }
+
+    @Test
     void doesNotStartWithAnInvalidIdentityOfItsOwn() {
         crypto.revoke(self.pkiId());
         assertThatThrownBy(() -> new IdentityStore(crypto, self, 3, START))

@@ -16,9 +16,11 @@ import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.NodeOptions;
+import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,6 +82,21 @@ class ExclusionTest {
             assertThat(members(peer)).hasSize(1);
             assertThat(identities(peer)).hasSize(2);
         });
+    }
+
+    /** Discovery and the gateway describe peers, this one included, by the identities that it holds. */
+    @Test
+    void aPeerKeepsItsOwnIdentityWhileItsChannelDoesNotKnowItsCaYet() throws Exception {
+        TestOrganisation underItsFirstCa =
+                TestOrganisation.peers("Org1", 1, Files.createDirectory(folder.resolve("earlier")));
+        GossipPeer peer = network.start(network.options(0, TestNetwork.freeAddress()));
+
+        peer.join(network.genesis(CHANNEL, List.of(underItsFirstCa.asPeers())))
+                .join()
+                .value();
+        peer.revalidateIdentities().join();
+
+        assertThat(identities(peer)).containsExactly(peer.pkiId());
     }
 
     private static boolean isLeading(GossipPeer peer) {
