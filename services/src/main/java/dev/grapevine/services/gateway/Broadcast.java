@@ -3,6 +3,7 @@ package dev.grapevine.services.gateway;
 import static org.hyperledger.fabric.protos.common.Status.SUCCESS;
 
 import dev.grapevine.comm.grpc.Reasons;
+import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -20,6 +21,9 @@ final class Broadcast {
     /** Fabric's words of a BFT node that has the transaction from another ordering node already. */
     private static final String KNOWN = "failed to submit request: request already exists";
 
+    /** Fabric's words of a BFT node that has the transaction in a block already. */
+    private static final String PROCESSED = "failed to submit request: request already processed";
+
     private static final Status GONE = Status.CANCELLED.withDescription("the client has gone");
     private static final Status LATE =
             Status.DEADLINE_EXCEEDED.withDescription("no answer within peer.gateway.broadcastTimeout");
@@ -27,12 +31,25 @@ final class Broadcast {
     private static final int CLIENT_ERRORS = 400;
     private static final int SERVER_ERRORS = 500;
 
-    /**
-     * The answer of an ordering node, or why there is none.
-     *
-     * @param refused the node blames the transaction, so other nodes will refuse it, too
-     */
-    record Outcome(boolean accepted, boolean refused, ErrorDetail detail) {}
+    /** What an ordering node has done with a transaction. */
+    enum Result {
+        /** It has accepted the transaction, which was new to it. */
+        TAKEN,
+        /** It had the transaction already, and has yet to order it. */
+        PENDING,
+        /** It has ordered the transaction already. */
+        ORDERED,
+        /** It blames the transaction, so other nodes will refuse it, too. */
+        REFUSED,
+        FAILED
+    }
+
+    /** The answer of an ordering node, or why there is none. */
+    record Outcome(Result result, ErrorDetail detail) {
+        boolean accepted() {
+            return result == Result.TAKEN || result == Result.PENDING;
+        }
+    }
 
     private final Connections connections;
     private final RecentFailures failures;
@@ -55,10 +72,19 @@ final class Broadcast {
         return handover.attempt(true)
                 .handle((response, failure) -> failure == null
                         ? outcome(orderer, response)
-                        : new Outcome(false, false, orderer.detail(GatewayErrors.describe(failure))))
+                        : new Outcome(Result.FAILED, orderer.detail(GatewayErrors.describe(failure))))
                 .thenCompose(outcome -> outcome.accepted()
                         ? CompletableFuture.completedFuture(outcome)
                         : CompletableFuture.supplyAsync(() -> outcome, handover.inCall));
+    }
+
+    /** Begins to connect to an ordering node, unless there is a connection. */
+    void connect(RemoteNode orderer) {
+        try {
+            ConnectivityState unused = connections.to(orderer).getState(true);
+        } catch (IllegalArgumentException useless) {
+            // The client that submits a transaction is told.
+        }
     }
 
     /** One transaction on its way to one node. */
@@ -127,12 +153,21 @@ final class Broadcast {
     }
 
     private static Outcome outcome(RemoteNode orderer, BroadcastResponse response) {
-        int status = response.getStatusValue();
-        boolean accepted = response.getStatus() == SUCCESS || response.getInfo().equals(KNOWN);
         return new Outcome(
-                accepted,
-                status >= CLIENT_ERRORS && status < SERVER_ERRORS,
+                result(response),
                 orderer.detail("received unsuccessful response from orderer: status=" + response.getStatus() + ", info="
                         + response.getInfo()));
+    }
+
+    private static Result result(BroadcastResponse response) {
+        if (response.getStatus() == SUCCESS) {
+            return Result.TAKEN;
+        }
+        int status = response.getStatusValue();
+        return switch (response.getInfo()) {
+            case KNOWN -> Result.PENDING;
+            case PROCESSED -> Result.ORDERED;
+            default -> status >= CLIENT_ERRORS && status < SERVER_ERRORS ? Result.REFUSED : Result.FAILED;
+        };
     }
 }

@@ -27,6 +27,7 @@ record Endorsements(
         EndorserDirectory directory,
         PlanCache plans,
         ProposalCalls calls,
+        Submissions submissions,
         RemoteNode self,
         Executor executor) {
     CompletableFuture<EndorseResponse> endorse(EndorseRequest request) {
@@ -34,6 +35,7 @@ record Endorsements(
         ProposalGate.refusal(proposed).ifPresent(why -> {
             throw FirstEndorsement.failure(List.of(self.detail(why)));
         });
+        submissions.expect(proposed.channel());
         List<String> organisations = request.getEndorsingOrganizationsList();
         Executor inCall = Context.current().fixedContextExecutor(executor);
         return directory

@@ -37,11 +37,11 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         EndorserDirectory directory = new EndorserDirectory(ports.peers(), own, failures, ports.clock());
         this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());
         PlanCache plans = new PlanCache(ports.planner(), ports.clock());
-        this.endorsing = new Endorsements(gate, directory, plans, proposals, own.node(), ports.executor());
         this.submissions = new Submissions(
                 ports.channels(),
                 new Ordering(new Broadcast(ports.connections(), failures, timeouts.broadcast()), failures),
                 overrides);
+        this.endorsing = new Endorsements(gate, directory, plans, proposals, submissions, own.node(), ports.executor());
         this.statuses = new CommitStatuses(ports.channels());
         this.events = new ChaincodeEvents(ports.channels(), ports.executor(), ports.clock());
     }

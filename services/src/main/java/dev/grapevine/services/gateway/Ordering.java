@@ -26,6 +26,13 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
         return ask(failures.last(nodes, RemoteNode::address), 0, transaction, new ArrayList<>());
     }
 
+    /** Connects to a BFT service ahead of a transaction, so that its copies reach all nodes at about the same time. */
+    void prepare(OrderingService service) {
+        if (service.needsQuorum()) {
+            service.nodes().forEach(broadcast::connect);
+        }
+    }
+
     /** Asks one node, and the next one if that cannot take it. */
     private CompletableFuture<SubmitResponse> ask(
             List<RemoteNode> nodes, int next, Envelope transaction, List<ErrorDetail> details) {
@@ -36,7 +43,7 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
             if (outcome.accepted()) {
                 return CompletableFuture.completedFuture(ACCEPTED);
             }
-            if (outcome.refused()) {
+            if (outcome.result() == Broadcast.Result.REFUSED) {
                 throw GatewayErrors.of(Code.ABORTED, outcome.detail().getMessage());
             }
             details.add(outcome.detail());
@@ -44,12 +51,18 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
         });
     }
 
-    /** The answers of all nodes, until there are enough of one kind. */
+    /**
+     * The answers of all nodes, until there are enough of one kind. The leader may order a transaction before our copies have reached the
+     * other nodes, which then refuse them as processed. Such a node counts for the quorum if the transaction was new to another node; if it
+     * was new to none, the client has submitted it twice and gets Fabric's error.
+     */
     private final class Quorum {
         private final OrderingService service;
         private final CompletableFuture<SubmitResponse> answer = new CompletableFuture<>();
         private final List<ErrorDetail> details = new ArrayList<>();
         private int accepted;
+        private int ordered;
+        private boolean wasNew;
 
         Quorum(OrderingService service) {
             this.service = service;
@@ -70,9 +83,12 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
             } else {
                 details.add(outcome.detail());
             }
-            if (accepted == service.quorum()) {
+            ordered += outcome.result() == Broadcast.Result.ORDERED ? 1 : 0;
+            wasNew |= outcome.result() == Broadcast.Result.TAKEN;
+            int nodes = service.nodes().size();
+            if (accepted + (wasNew ? ordered : 0) >= service.quorum()) {
                 answer.complete(ACCEPTED);
-            } else if (details.size() > service.nodes().size() - service.quorum()) {
+            } else if (details.size() - ordered > nodes - service.quorum() || accepted + details.size() == nodes) {
                 answer.completeExceptionally(GatewayErrors.of(
                         Code.UNAVAILABLE,
                         "insufficient number of orderers could successfully process transaction to satisfy quorum"

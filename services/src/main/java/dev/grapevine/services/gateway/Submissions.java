@@ -43,6 +43,11 @@ record Submissions(ServedChannels channels, Ordering ordering, List<AddressOverr
         return ordering.order(OrderingService.of(channel.config(), overrides), transaction);
     }
 
+    /** A transaction of this channel is being endorsed, and is likely to be submitted next. */
+    void expect(ServedChannel channel) {
+        ordering.prepare(OrderingService.of(channel.config(), overrides));
+    }
+
     /** The envelope as its creator has signed it. Ordering nodes look at it again; they are spared what strangers send. */
     private static SignedData signed(Envelope transaction, String channel) {
         try {

@@ -12,6 +12,10 @@ import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +38,7 @@ class OrderingTest {
             .setPayload(ByteString.copyFromUtf8("a transaction"))
             .build();
     private static final String KNOWN = "failed to submit request: request already exists";
+    private static final String PROCESSED = "failed to submit request: request already processed";
 
     private final NodeResources resources = NodeResources.create(1, 1);
     private final Connections connections = new Connections(
@@ -188,6 +193,41 @@ class OrderingTest {
         RemoteNode stopped = stopped();
 
         assertFails(order(true, one, two, three, stopped), Code.UNAVAILABLE, "quorum", three, stopped);
+    }
+
+    @Test
+    void aTransactionThatIsOrderedBeforeItsOtherCopiesArriveHasSucceeded() throws Exception {
+        RemoteNode leader = orderer(Status.SUCCESS, "");
+        RemoteNode late = orderer(Status.SERVICE_UNAVAILABLE, PROCESSED);
+        RemoteNode later = orderer(Status.SERVICE_UNAVAILABLE, PROCESSED);
+
+        assertThat(order(true, late, later, stopped(), leader).join()).isEqualTo(SubmitResponse.getDefaultInstance());
+    }
+
+    @Test
+    void aTransactionThatIsSubmittedAgainFailsAsInFabric() throws Exception {
+        RemoteNode one = orderer(Status.SERVICE_UNAVAILABLE, PROCESSED);
+        RemoteNode two = orderer(Status.SERVICE_UNAVAILABLE, PROCESSED);
+        RemoteNode three = orderer(Status.SERVICE_UNAVAILABLE, PROCESSED);
+        RemoteNode lagging = orderer(Status.SERVICE_UNAVAILABLE, KNOWN);
+
+        assertFails(order(true, one, two, three, lagging), Code.UNAVAILABLE, "quorum", one, two, three);
+    }
+
+    @Test
+    void theNodesOfABftServiceAreConnectedBeforeATransactionIsSubmitted() throws Exception {
+        try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            listening.setSoTimeout(60_000);
+            List<RemoteNode> nodes = List.of(node("nonsense"), node("127.0.0.1:" + listening.getLocalPort()));
+
+            new Ordering(broadcast(), new RecentFailures()).prepare(new OrderingService(nodes, true));
+
+            try (Socket connection = listening.accept()) {
+                assertThat(connection.getInputStream().readNBytes(3))
+                        .asString(StandardCharsets.US_ASCII)
+                        .isEqualTo("PRI");
+            }
+        }
     }
 
     @Test
