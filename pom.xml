@@ -79,6 +79,8 @@
     <lint.newer/>
     <!-- Nullness is checked in every package of the main code. The fields that picocli fills count as initialised. -->
     <lint.nullness>-XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</lint.nullness>
+    <!-- Most test JVMs exit before the optimising compiler has paid for its work. Modules with long simulations clear this property. -->
+    <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
     <test.jvm.arguments>-Xmx1g -XX:+UseSerialGC -Dfile.encoding=UTF-8</test.jvm.arguments>
     <!-- Another folder leaves the tests out and keeps the fixtures, which the simulator needs. -->
     <tests.dir>src/test/java</tests.dir>
@@ -194,10 +196,11 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Used by some modules only, and named here to be locked with the others. -->
+      <!-- Used by some modules or by releases only, and named here to be locked with the others. -->
       <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
       <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -219,12 +222,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
-        <executions><execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -317,7 +314,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${test.jvm.arguments}</argLine>
+          <argLine>${test.jvm.compiler} ${test.jvm.arguments}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <!-- Every class is searched for tests, whatever its name and nesting, and a test that JUnit cannot run fails the build. -->
           <includes><include>**/*.java</include></includes>
@@ -388,8 +385,6 @@
         <skipTests>true</skipTests>
         <checkstyle.skip>true</checkstyle.skip>
         <spotless.check.skip>true</spotless.check.skip>
-        <cyclonedx.skip>true</cyclonedx.skip>
-        <maven.source.skip>true</maven.source.skip>
       </properties>
       <build>
         <plugins>
@@ -432,6 +427,11 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions><execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution></executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

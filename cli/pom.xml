@@ -15,6 +15,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <dependencyLock.skipLock>false</dependencyLock.skipLock>
+    <!-- Other modules wait for this one, and its tests take long: two JVMs run them. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
@@ -74,23 +76,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>bill-of-materials</id>
-            <phase>package</phase>
-            <goals><goal>makeBom</goal></goals>
-            <configuration>
-              <projectType>application</projectType>
-              <skipNotDeployed>false</skipNotDeployed>
-              <outputFormat>json</outputFormat>
-              <outputName>grapevine-sbom</outputName>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -145,8 +130,32 @@
     </plugins>
   </build>
 
-  <!-- Native signatures, where there are some for the platform. -->
   <profiles>
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>bill-of-materials</id>
+                <phase>package</phase>
+                <goals><goal>makeBom</goal></goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <skipNotDeployed>false</skipNotDeployed>
+                  <outputFormat>json</outputFormat>
+                  <outputName>grapevine-sbom</outputName>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Native signatures, where there are some for the platform. -->
     <profile>
       <id>signatures-linux-x86_64</id>
       <activation><os><name>linux</name><arch>amd64</arch></os></activation>

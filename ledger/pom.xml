@@ -12,6 +12,11 @@
   <name>Grapevine ledger</name>
   <description>The chain on disk, the validation of transactions and the world state</description>
 
+  <properties>
+    <!-- Other modules wait for this one, and its tests take long: two JVMs run them. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId></dependency>

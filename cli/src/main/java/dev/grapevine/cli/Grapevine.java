@@ -117,7 +117,7 @@ public final class Grapevine {
      * A parser with no more commands than the arguments need, since reading a command's options takes longer than most commands run. Commands
      * that the arguments do not name get only a name and a description.
      */
-    private static CommandLine commandLineFor(List<String> words) {
+    static CommandLine commandLineFor(List<String> words) {
         return with(COMMANDS.stream()
                 .filter(type -> words.indexOf(name(type)) == 0)
                 .findFirst()

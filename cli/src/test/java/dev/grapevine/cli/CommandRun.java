@@ -14,8 +14,9 @@ public record CommandRun(int exitCode, String out, String err) {
     public static CommandRun of(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandLine command =
-                Grapevine.newCommandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+        CommandLine command = Grapevine.commandLineFor(List.of(arguments))
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err));
         int exitCode = command.execute(arguments);
         return new CommandRun(exitCode, out.toString(), err.toString());
     }
