@@ -34,6 +34,9 @@ record LocalChaincode(Process process, Path log) {
         variables.put("CORE_CHAINCODE_ID_NAME", packageId);
         variables.put("CHAINCODE_ID", packageId);
         variables.put("CHAINCODE_SERVER_ADDRESS", connection.address());
+        // The Node.js shim reads its options --chaincode-id and --chaincode-address from these two.
+        variables.put("CORE_CHAINCODE_ID", packageId);
+        variables.put("CORE_CHAINCODE_ADDRESS", connection.address());
         variables.put("CORE_PEER_LOCALMSPID", mspId);
         // An administrator's shell sets this for the peer. The Java shim would apply it to its own server.
         variables.put(
