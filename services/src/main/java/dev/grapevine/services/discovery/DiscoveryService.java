@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.BoundedParser;
@@ -15,9 +16,12 @@ import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.services.plan.EndorsementPlan;
 import dev.grapevine.services.plan.EndorsementPlanner;
+import dev.grapevine.services.plan.SearchBudget;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQuery;
@@ -35,8 +39,14 @@ import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 /** {@code discovery.Discovery}: peers of a channel, peers this node sees, a channel's configuration, whom to ask for endorsements. */
 public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
 
-    /** In one request, each interest counted; each costs a signature check and may be answered with everybody there is. */
-    static final int MAX_QUERIES = 16;
+    /**
+     * In one request, counting each interest. The Java SDK 2.2 sends a query for every chaincode of a channel; about 900 of them fit the limit
+     * of {@link BoundedParser}.
+     */
+    static final int MAX_QUERIES = 800;
+
+    /** Fabric's clients accept no larger response, and each result may list every peer. */
+    private static final int MAX_RESPONSE_MIB = 100;
 
     private final ServedChannels channels;
     private final AccessControl access;
@@ -86,9 +96,10 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
         }
         SignedData caller = new SignedData(
                 request.getAuthentication().getClientIdentity(), signed.getPayload(), signed.getSignature());
+        Answering answering = new Answering(caller);
         CompletableFuture<Response.Builder> response = completedFuture(Response.newBuilder());
         for (Query query : request.getQueriesList()) {
-            response = response.thenCombine(answer(query, caller), Response.Builder::addResults);
+            response = response.thenCompose(results -> answering.answer(query).thenApply(results::addResults));
         }
         LaterResponses.send(client, response.thenApply(Response.Builder::build));
     }
@@ -119,41 +130,91 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
                 : "client claimed TLS hash doesn't match computed TLS hash from gRPC stream";
     }
 
-    private CompletableFuture<QueryResult> answer(Query query, SignedData caller) {
-        if (query.getChannel().isEmpty()) {
-            return access.checkLocal(localRole, caller).isPresent()
-                    ? completedFuture(error("access denied"))
-                    : answerLocal(query);
+    /** Answers the queries of one request, one after another. It checks access and lists peers once for each channel. */
+    private final class Answering {
+        private final SignedData caller;
+        private final Map<String, Boolean> admitted = new HashMap<>();
+        private final Map<String, CompletableFuture<List<VisiblePeer>>> visible = new HashMap<>();
+        private final SearchBudget budget = SearchBudget.ofRequest();
+        private long bytes;
+
+        Answering(SignedData caller) {
+            this.caller = caller;
         }
-        return channels.find(query.getChannel())
-                .filter(channel ->
-                        access.checkChannel(channel.id(), "discovery", caller).isEmpty())
-                .map(channel -> answerChannel(query, channel))
-                .orElseGet(() -> completedFuture(error("access denied")));
-    }
 
-    private CompletableFuture<QueryResult> answerLocal(Query query) {
-        return query.getQueryCase() == Query.QueryCase.LOCAL_PEERS
-                ? peers.all()
-                        .thenApply(all -> QueryResult.newBuilder()
-                                .setMembers(VisiblePeer.byOrganisation(all))
-                                .build())
-                : completedFuture(error("unknown or missing request type"));
-    }
+        CompletableFuture<QueryResult> answer(Query query) {
+            if (query.getChannel().isEmpty()) {
+                return admitted.computeIfAbsent(
+                                "", none -> access.checkLocal(localRole, caller).isEmpty())
+                        ? answerLocal(query)
+                        : completedFuture(error("access denied"));
+            }
+            return channels.find(query.getChannel())
+                    .filter(channel -> admitted.computeIfAbsent(
+                            query.getChannel(),
+                            name -> access.checkChannel(channel.id(), "discovery", caller)
+                                    .isEmpty()))
+                    .map(channel -> answerChannel(query, channel))
+                    .orElseGet(() -> completedFuture(error("access denied")));
+        }
 
-    private CompletableFuture<QueryResult> answerChannel(Query query, ServedChannel channel) {
-        return switch (query.getQueryCase()) {
-            case CONFIG_QUERY ->
-                completedFuture(QueryResult.newBuilder()
-                        .setConfigResult(DiscoveryConfiguration.of(channel.config()))
-                        .build());
-            case PEER_QUERY ->
-                peers.inChannel(channel.id())
-                        .thenApply(visible -> members(query.getPeerQuery().getFilter(), channel, visible));
-            case CC_QUERY ->
-                peers.inChannel(channel.id()).thenApply(visible -> endorsers(query.getCcQuery(), channel, visible));
-            default -> completedFuture(error("unknown or missing request type"));
-        };
+        private CompletableFuture<QueryResult> answerLocal(Query query) {
+            return query.getQueryCase() == Query.QueryCase.LOCAL_PEERS
+                    ? visible.computeIfAbsent("", none -> peers.all())
+                            .thenApply(all -> counted(QueryResult.newBuilder()
+                                    .setMembers(VisiblePeer.byOrganisation(all))
+                                    .build()))
+                    : completedFuture(error("unknown or missing request type"));
+        }
+
+        private CompletableFuture<QueryResult> answerChannel(Query query, ServedChannel channel) {
+            return switch (query.getQueryCase()) {
+                case CONFIG_QUERY ->
+                    completedFuture(counted(QueryResult.newBuilder()
+                            .setConfigResult(DiscoveryConfiguration.of(channel.config()))
+                            .build()));
+                case PEER_QUERY ->
+                    peersOf(channel)
+                            .thenApply(
+                                    all -> counted(members(query.getPeerQuery().getFilter(), channel, all)));
+                case CC_QUERY -> peersOf(channel).thenApply(all -> endorsers(query.getCcQuery(), channel, all));
+                default -> completedFuture(error("unknown or missing request type"));
+            };
+        }
+
+        private CompletableFuture<List<VisiblePeer>> peersOf(ServedChannel channel) {
+            return visible.computeIfAbsent(channel.id().name(), name -> peers.inChannel(channel.id()));
+        }
+
+        private QueryResult endorsers(ChaincodeQuery query, ServedChannel channel, List<VisiblePeer> visible) {
+            String defect = defect(query);
+            if (!defect.isEmpty()) {
+                return error(defect);
+            }
+            ChaincodeQueryResult.Builder result = ChaincodeQueryResult.newBuilder();
+            for (ChaincodeInterest interest : query.getInterestsList()) {
+                Verdict<EndorsementPlan> plan =
+                        planner(channel, visible, interest).then(planner -> planner.planWithin(budget));
+                if (!plan.isAccepted()) {
+                    return error("failed constructing descriptor for " + describe(interest) + ": "
+                            + plan.rejection().detail());
+                }
+                result.addContent(
+                        counted(plan.value().describe(interest.getChaincodes(0).getName())));
+            }
+            return QueryResult.newBuilder().setCcQueryRes(result).build();
+        }
+
+        private <M extends MessageLite> M counted(M part) {
+            bytes += part.getSerializedSize();
+            if (bytes > (long) MAX_RESPONSE_MIB << 20) {
+                throw Status.RESOURCE_EXHAUSTED
+                        .withDescription(
+                                "the response would exceed " + MAX_RESPONSE_MIB + " MiB; send fewer queries at once")
+                        .asRuntimeException();
+            }
+            return part;
+        }
     }
 
     private static QueryResult members(ChaincodeInterest filter, ServedChannel channel, List<VisiblePeer> visible) {
@@ -165,23 +226,6 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
                         .setMembers(VisiblePeer.byOrganisation(members.value()))
                         .build()
                 : error(members.rejection().detail());
-    }
-
-    private static QueryResult endorsers(ChaincodeQuery query, ServedChannel channel, List<VisiblePeer> visible) {
-        String defect = defect(query);
-        if (!defect.isEmpty()) {
-            return error(defect);
-        }
-        ChaincodeQueryResult.Builder result = ChaincodeQueryResult.newBuilder();
-        for (ChaincodeInterest interest : query.getInterestsList()) {
-            Verdict<EndorsementPlan> plan = planner(channel, visible, interest).then(EndorsementPlanner::plan);
-            if (!plan.isAccepted()) {
-                return error("failed constructing descriptor for " + describe(interest) + ": "
-                        + plan.rejection().detail());
-            }
-            result.addContent(plan.value().describe(interest.getChaincodes(0).getName()));
-        }
-        return QueryResult.newBuilder().setCcQueryRes(result).build();
     }
 
     /** Clients dial endorsers themselves, so a peer without an external endpoint is of no use to them. */

@@ -58,10 +58,15 @@ public final class EndorsementPlanner {
 
     /** The combinations of peers whose endorsements suffice, the smallest first; refused if there is none, or the search takes too long. */
     public Verdict<EndorsementPlan> plan() {
+        return planWithin(SearchBudget.ofRequest());
+    }
+
+    /** Makes one of several plans of a request. */
+    public Verdict<EndorsementPlan> planWithin(SearchBudget request) {
         try {
-            return search(able)
+            return search(able, request.forOneSearch())
                     .map(Verdict::accepted)
-                    .orElseGet(() -> search(allowed).isPresent()
+                    .orElseGet(() -> search(allowed, request.forOneSearch()).isPresent()
                             ? refusal("not-installed", "required chaincodes are not installed on sufficient peers")
                             : refusal("not-satisfiable", "no peer combination can satisfy the endorsement policy"));
         } catch (SearchBudget.ExceededException e) {
@@ -70,8 +75,7 @@ public final class EndorsementPlanner {
     }
 
     /** A policy that asks for nobody gives no endorser to turn to, so it has no plan. Groups are named by numbers, as in Fabric. */
-    private Optional<EndorsementPlan> search(List<Candidate> candidates) {
-        SearchBudget budget = new SearchBudget();
+    private Optional<EndorsementPlan> search(List<Candidate> candidates, SearchBudget budget) {
         Groups groups = new Groups(candidates, budget);
         List<Layout> layouts = new Combinations(groups, budget).of(requirements.policies());
         if (layouts.isEmpty() || layouts.get(0).equals(Layout.NOBODY)) {

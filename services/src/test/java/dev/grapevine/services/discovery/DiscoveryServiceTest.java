@@ -80,7 +80,7 @@ class DiscoveryServiceTest {
         assertThat(results.get(0).getMembers().getPeersByOrgMap()).containsOnlyKeys("LocalMSP");
         assertThat(results.get(1).getMembers().getPeersByOrgMap()).containsOnlyKeys("ChannelMSP");
         assertThat(results.get(2).getConfigResult().getOrderersMap()).containsOnlyKeys("OrdererMSP");
-        assertThat(ledger.peer.resources).containsExactly("discovery", "discovery");
+        assertThat(ledger.peer.resources).containsExactly("discovery");
     }
 
     @Test
@@ -179,6 +179,32 @@ class DiscoveryServiceTest {
                 .hasMessageContaining("doesn't match");
     }
 
+    /** The Java SDK 2.2 sends one query for each chaincode of the channel. */
+    @Test
+    void oneRequestMayAskAboutHundredsOfChaincodes() throws IOException {
+        ledger.commit(20);
+        ledger.peer.inChannel.set(0, endorser("peer0:7051"));
+        Query one = endorsers(interest(ChaincodeCall.newBuilder().setName("a")));
+
+        assertThat(ask("reader", TLS_HASH, Collections.nCopies(800, one).toArray(Query[]::new)))
+                .hasSize(800)
+                .allMatch(result -> result.getError().getContent().contains("No metadata was found for chaincode a"));
+        assertThat(ledger.peer.resources).as("access checks").hasSize(1);
+    }
+
+    @Test
+    void aResponseStopsGrowingAtTheSizeThatClientsAccept() {
+        VisiblePeer member = ledger.peer.inChannel.get(0);
+        Peer large = Peer.newBuilder()
+                .setIdentity(ByteString.copyFrom(new byte[1 << 20]))
+                .build();
+        ledger.peer.inChannel.set(0, new VisiblePeer(member.member(), member.organisation(), 1, List.of(), large));
+
+        assertThatThrownBy(() -> ask(
+                        "reader", TLS_HASH, Collections.nCopies(200, IN_CHANNEL).toArray(Query[]::new)))
+                .hasMessageContaining("the response would exceed 100 MiB");
+    }
+
     @Test
     void oneRequestCannotAskForEverybodyOverAndOver() {
         Query[] many =
@@ -188,9 +214,9 @@ class DiscoveryServiceTest {
                         DiscoveryService.MAX_QUERIES, interest(ChaincodeCall.newBuilder()))
                 .toArray(ChaincodeInterest.Builder[]::new);
 
-        assertThatThrownBy(() -> ask("admin", TLS_HASH, many)).hasMessageContaining("17 queries in one request");
+        assertThatThrownBy(() -> ask("admin", TLS_HASH, many)).hasMessageContaining("801 queries in one request");
         assertThatThrownBy(() -> ask("admin", TLS_HASH, LOCAL, endorsers(interests)))
-                .hasMessageContaining("17 queries in one request");
+                .hasMessageContaining("801 queries in one request");
     }
 
     private static String error(List<QueryResult> results) {
