@@ -17,6 +17,9 @@ public interface AccessControl {
     /** Why the caller may not act on this node as a whole; empty if the caller may. */
     Optional<Rejection> checkLocal(LocalRole role, SignedData caller);
 
+    /** Returns Fabric's refusal if the creator of a proposal is no valid member of a channel, or of this peer's organisation for no channel. */
+    Optional<Rejection> checkMember(String channel, SignedData caller);
+
     /**
      * Why the caller may not use a resource of a channel, if so.
      *

@@ -62,11 +62,17 @@ public final class ChannelAccess implements AccessControl, Access {
 
     @Override
     public Optional<Rejection> checkLocalAdmin(SignedData caller) {
-        return checkLocal(LocalRole.ADMIN, caller);
+        return checkLocal(LocalRole.ADMIN, caller)
+                .map(why -> reworded(why, RefusalTexts.ofLocalProposal(LocalRole.ADMIN, why)));
     }
 
     @Override
     public Optional<Rejection> checkMember(String channel, SignedData caller) {
+        return membership(channel, caller)
+                .map(why -> reworded(why, RefusalTexts.ofCreator(channel, caller.identity(), why)));
+    }
+
+    private Optional<Rejection> membership(String channel, SignedData caller) {
         if (channel.isEmpty()) {
             return checkLocal(LocalRole.MEMBER, caller);
         }
@@ -82,7 +88,7 @@ public final class ChannelAccess implements AccessControl, Access {
         }
         return identity.verify(caller.signature(), caller.data())
                 ? Verdict.accepted(identity)
-                : Verdict.rejected("bad-signature", "[" + identity.mspId() + "]");
+                : Verdict.rejected("bad-signature", "");
     }
 
     @Override
@@ -94,17 +100,31 @@ public final class ChannelAccess implements AccessControl, Access {
                     "no-channel", resource + " belongs to a channel, and no channel of this peer is named"));
         }
         ChannelConfig config = found.get();
-        String policy = policy(config, resource);
-        return grants.refusal(config, policy, identity)
-                .map(why -> new Rejection(
-                        why.reason(),
-                        "Failed evaluating policy on signed data during check policy on channel [" + channel
-                                + "] with policy [" + policy + "]: [" + why.detail() + "]"));
+        return grants.refusal(config, policy(config, resource), identity)
+                .map(why -> unsatisfied(config, resource, why));
     }
 
     @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
-        return refusal(trust.evaluate(channel, config -> policy(config, resource), caller));
+        Verdict<Identity> verdict = trust.evaluate(channel, config -> policy(config, resource), caller);
+        return refusal(verdict)
+                .map(why -> trust.config(channel)
+                        .filter(config -> !verdict.isAccepted())
+                        .map(config -> unsatisfied(config, resource, why))
+                        .orElse(why));
+    }
+
+    private static Rejection unsatisfied(ChannelConfig config, String resource, Rejection why) {
+        String policy = policy(config, resource);
+        return reworded(
+                why,
+                config.application().acls().containsKey(resource)
+                        ? RefusalTexts.ofAcl(policy, why)
+                        : RefusalTexts.ofDefaultPolicy(config.channel().name(), policy, why));
+    }
+
+    private static Rejection reworded(Rejection why, String text) {
+        return new Rejection(why.reason(), text);
     }
 
     @Override

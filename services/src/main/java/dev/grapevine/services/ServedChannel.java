@@ -117,6 +117,11 @@ public final class ServedChannel implements EndorsingChannel {
         return access.checkChannel(id(), resource, caller);
     }
 
+    /** Returns Fabric's refusal if the creator of a proposal is no valid member of the channel. */
+    public Optional<Rejection> checkMember(SignedData creator) {
+        return access.checkMember(id().name(), creator);
+    }
+
     /** Whether a caller, whose signature has been checked, satisfies the member policy of a collection. */
     public boolean satisfies(SignedData caller, Policy members) {
         return trust.satisfies(id(), caller.identity(), members);

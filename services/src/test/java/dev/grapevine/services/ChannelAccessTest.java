@@ -83,6 +83,53 @@ class ChannelAccessTest {
                 .isEmpty();
     }
 
+    @Test
+    void localRefusalsHaveFabricsWords() throws IOException {
+        TestOrganisation own = TestOrganisation.peers("Org1", 1, folder.resolve("own"));
+        TestOrganisation other = TestOrganisation.peers("Org2", 1, folder.resolve("other"));
+        ChannelAccess access = new ChannelAccess(new NetworkTrust(own.msp()), Clock.systemUTC());
+        SignedData peer = signedBy(own.identity(own.material().nodes().get(0)));
+        SignedData stranger = signedBy(other.identity(other.material().admin()));
+
+        assertThat(access.checkLocalAdmin(peer).orElseThrow().detail())
+                .isEqualTo("Failed verifying that proposal's creator satisfies local MSP principal during channelless"
+                        + " check policy with policy [Admins]: [The identity is not an admin under this MSP [Org1MSP]:"
+                        + " The identity does not contain OU [ADMIN], MSP: [Org1MSP]]");
+        assertThat(access.checkLocalAdmin(stranger).orElseThrow().detail())
+                .isEqualTo("Failed deserializing proposal creator during channelless check policy with policy [Admins]:"
+                        + " [expected MSP ID Org1MSP, received Org2MSP]");
+        assertThat(access.checkMember("", stranger).orElseThrow().detail())
+                .isEqualTo(
+                        "access denied: channel [] creator org unknown, creator is malformed; expected MSP ID Org1MSP,"
+                                + " received Org2MSP");
+    }
+
+    private static SignedData signedBy(X509SigningIdentity signer) {
+        return new SignedData(signer.serialized(), REQUEST, signer.sign(REQUEST));
+    }
+
+    @Test
+    void refusalsByAPolicyHaveFabricsWords() throws IOException {
+        SignedData client = recordedClient("");
+        String orderers = "/Channel/Orderer/"
+                + RecordedLedger.CONFIG.orderer().orElseThrow().organisations().firstKey() + "/Admins";
+        ChannelAccess access = new ChannelAccess(trustWith(Map.of("qscc/GetChainInfo", orderers)), EARLY);
+        String ofAcl = "failed evaluating policy on signed data during check policy [" + orderers
+                + "]: [signature set did not satisfy policy]";
+        SignedData forged = new SignedData(client.identity(), ByteString.EMPTY, client.signature());
+
+        assertThat(access.checkChannel(CHANNEL, "qscc/GetChainInfo", client).map(Rejection::detail))
+                .hasValue(ofAcl);
+        assertThat(access.checkRight(CHANNEL.name(), "qscc/GetChainInfo", client.identity())
+                        .map(Rejection::detail))
+                .hasValue(ofAcl);
+        assertThat(access.checkChannel(CHANNEL, "qscc/GetBlockByHash", forged).map(Rejection::detail))
+                .hasValue("Failed evaluating policy on signed data during check policy on channel [" + CHANNEL.name()
+                        + "] with policy [/Channel/Application/Readers]: [implicit policy evaluation failed - 0"
+                        + " sub-policies were satisfied, but this policy requires 1 of the 'Readers' sub-policies to be"
+                        + " satisfied]");
+    }
+
     /** The channel's MSP ignores what follows a certificate, whereas gossip refuses such an identity. */
     @ParameterizedTest
     @ValueSource(strings = {"", "\n"})

@@ -144,6 +144,12 @@ public final class ScriptedPeer implements ChannelAdministration, AccessControl,
     }
 
     @Override
+    public Optional<Rejection> checkMember(String channel, SignedData caller) {
+        return (channel.isEmpty() ? checkLocal(LocalRole.MEMBER, caller) : Optional.<Rejection>empty())
+                .map(why -> new Rejection(why.reason(), RefusalTexts.ofCreator(channel, caller.identity(), why)));
+    }
+
+    @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
         resources.add(resource);
         return caller.identity().toStringUtf8().equals(stranger)

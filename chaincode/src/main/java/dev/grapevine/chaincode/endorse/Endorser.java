@@ -74,8 +74,7 @@ public final class Endorser {
             ports.access().checkMember(call.channel(), call.creator()).ifPresent(why -> {
                 throw why.reason().equals(EXPIRED)
                         ? new ProposalException("proposal client identity expired")
-                        : UnpackedProposal.invalid(
-                                "access denied: channel [" + call.channel() + "] creator org " + why.detail());
+                        : UnpackedProposal.invalid(why.detail());
             });
         } catch (ProposalException e) {
             ports.metrics().invalid();

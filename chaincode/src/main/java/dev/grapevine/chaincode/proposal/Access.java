@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Who may do what, by the configurations of the channels and the peer's own organisation. Safe from any thread. */
 public interface Access {
     /**
-     * Why a caller is no member of a channel, or has not signed; empty if all is well.
+     * Why a caller is no member of a channel, or has not signed, in Fabric's words; empty if all is well.
      *
      * @param channel empty for the peer's own organisation
      */

@@ -59,9 +59,10 @@ class CallFailureTest {
 
     @Test
     void aCallerOfAnotherOrganisationLooksAtItsMspId() {
-        Status status = Status.PERMISSION_DENIED.withDescription("other-organisation: of 'Org1MSP', not of cluster");
+        Status status = Status.PERMISSION_DENIED.withDescription(
+                "other-organisation: expected MSP ID cluster, received Org1MSP");
 
         assertThat(CallFailure.sentence("web1:7946", "--peer", MUTUAL, status))
-                .contains("not of cluster", "check --msp-id");
+                .contains("expected MSP ID cluster", "check --msp-id");
     }
 }

@@ -117,7 +117,8 @@ public final class Msp {
     /** Judges an identity that another MSP of the same organisation has read. */
     public Verdict<Identity> deserialize(Identity read) {
         if (!read.mspId().equals(id)) {
-            return Verdict.rejected(OTHER_ORGANISATION, "of " + read.mspId() + ", not of " + id);
+            return Verdict.rejected(
+                    OTHER_ORGANISATION, otherOrganisation(read.mspId().name()));
         }
         return Optional.ofNullable(cache.get(read.serialized()))
                 .map(Verdict::accepted)
@@ -128,10 +129,14 @@ public final class Msp {
     private Verdict<Identity> parse(SerializedIdentity serialized, ByteString bytes) {
         return Verdict.of(() -> {
             if (!serialized.getMspid().equals(id.name())) {
-                throw new RefusedException(OTHER_ORGANISATION, "of '" + serialized.getMspid() + "', not of " + id);
+                throw new RefusedException(OTHER_ORGANISATION, otherOrganisation(serialized.getMspid()));
             }
             return identity(PkiId.of(serialized), bytes, Certificate.ofPem(serialized.getIdBytes()));
         });
+    }
+
+    private String otherOrganisation(String mspId) {
+        return "expected MSP ID " + id.name() + ", received " + mspId;
     }
 
     private Identity identity(PkiId pkiId, ByteString bytes, Certificate certificate) throws RefusedException {

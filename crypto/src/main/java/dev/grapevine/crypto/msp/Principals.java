@@ -41,7 +41,10 @@ record Principals(Identity identity, Rules rules) {
 
     private void demandOurs(String mspId) throws RefusedException {
         if (!mspId.equals(identity.mspId().name())) {
-            throw new RefusedException("other-organisation", "of " + identity.mspId() + ", not of " + mspId);
+            throw new RefusedException(
+                    "other-organisation",
+                    "the identity is a member of a different MSP (expected " + mspId + ", got " + identity.mspId()
+                            + ")");
         }
     }
 
@@ -67,7 +70,7 @@ record Principals(Identity identity, Rules rules) {
             demandNodeRole(wanted.get());
         } else if (!identity.isExplicitAdmin()) {
             if (!byUnit) {
-                throw new RefusedException("not-admin", "not one of the configured administrators");
+                throw new RefusedException("not-admin", "This identity is not an admin");
             }
             demandNodeRole(NodeRole.ADMIN);
         }
@@ -76,8 +79,19 @@ record Principals(Identity identity, Rules rules) {
     private void demandNodeRole(NodeRole role) throws RefusedException {
         demandValid();
         if (!rules.nodeOus().enforced() || !rules.nodeOus().hasRole(identity.organizationalUnits(), role)) {
-            throw new RefusedException("not-" + role.unit(), "does not have the role " + role.unit());
+            throw new RefusedException("not-" + role.unit(), lacks(role));
         }
+    }
+
+    /** Returns Fabric's text, which reaches clients in refusals of access. */
+    private String lacks(NodeRole role) {
+        String msp = "[" + identity.mspId() + "]";
+        String unit = "[" + role.name() + "]";
+        return "The identity is not " + (role == NodeRole.ADMIN ? "an admin" : "a " + unit) + " under this MSP " + msp
+                + ": "
+                + (rules.nodeOus().enforced()
+                        ? "The identity does not contain OU " + unit + ", MSP: " + msp
+                        : "NodeOUs not activated. Cannot tell apart identities.");
     }
 
     private void demandUnit(OrganizationUnit unit) throws RefusedException {

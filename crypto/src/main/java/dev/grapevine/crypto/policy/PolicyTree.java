@@ -144,8 +144,9 @@ public final class PolicyTree {
                     ? Optional.empty()
                     : Optional.of(new Rejection(
                             "policy-not-satisfied",
-                            satisfied + " of the '" + subPolicy + "' sub-policies were satisfied, " + needed
-                                    + " are required"));
+                            "implicit policy evaluation failed - " + satisfied
+                                    + " sub-policies were satisfied, but this policy requires " + needed + " of the '"
+                                    + subPolicy + "' sub-policies to be satisfied"));
         }
 
         @Override

@@ -34,7 +34,7 @@ public final class SignaturePolicy implements Policy {
     public static final int MAX_RULES = 10_000;
 
     private static final Rejection UNSATISFIED =
-            new Rejection("policy-not-satisfied", "the signature set does not satisfy the signature policy");
+            new Rejection("policy-not-satisfied", "signature set did not satisfy policy");
 
     private final Rule root;
 

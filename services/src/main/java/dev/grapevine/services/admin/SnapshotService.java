@@ -10,6 +10,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.AccessControl.LocalRole;
+import dev.grapevine.services.RefusalTexts;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import io.grpc.Status;
@@ -85,11 +86,7 @@ public final class SnapshotService extends SnapshotGrpc.SnapshotImplBase {
         Optional<Rejection> refusal = access.checkLocal(
                 LocalRole.ADMIN, new SignedData(header.getCreator(), signed.getRequest(), signed.getSignature()));
         if (refusal.isPresent()) {
-            return Verdict.rejected(
-                    "access-denied",
-                    "failed verifying that the signed data identity satisfies local MSP principal during channelless"
-                            + " check policy with policy [Admins]: ["
-                            + refusal.get().detail() + "]");
+            return Verdict.rejected("access-denied", RefusalTexts.ofLocalRequest(LocalRole.ADMIN, refusal.get()));
         }
         if (channel.isEmpty()) {
             return Verdict.rejected("no-channel", "missing channel ID");

@@ -7,11 +7,14 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.ChannelAdministration;
+import dev.grapevine.services.RefusalTexts;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.nio.file.Path;
@@ -21,6 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockData;
+import org.hyperledger.fabric.protos.common.ChannelHeader;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.peer.ChannelInfo;
 import org.hyperledger.fabric.protos.peer.ChannelQueryResponse;
 import org.hyperledger.fabric.protos.peer.JoinBySnapshotStatus;
@@ -81,9 +88,34 @@ record ConfigurationChaincode(ServedChannels channels, ChannelAdministration adm
     private CompletableFuture<Response> forAdministrators(
             UnpackedProposal proposal, Supplier<CompletableFuture<Response>> function) {
         return access.checkLocal(LocalRole.ADMIN, proposal.creator())
-                .map(refusal -> completedFuture(
-                        error("access denied for [" + proposal.function() + "]: [" + refusal.detail() + "]")))
+                .map(refusal ->
+                        completedFuture(denied(proposal, RefusalTexts.ofLocalProposal(LocalRole.ADMIN, refusal))))
                 .orElseGet(function);
+    }
+
+    /** Fabric's functions differ in their brackets, and JoinChain names the channel of its block. */
+    private static Response denied(UnpackedProposal proposal, String why) {
+        return error("access denied for [" + proposal.function() + "]"
+                + switch (proposal.function()) {
+                    case "JoinChain" -> "[" + channelOf(proposal.arguments().get(1)) + "]: [" + why + "]";
+                    case "JoinChainBySnapshot" -> ": [" + why + "]";
+                    default -> ": " + why;
+                });
+    }
+
+    private static String channelOf(ByteString block) {
+        try {
+            BlockData data =
+                    BoundedParser.parse(block, Block.getDefaultInstance()).getData();
+            Envelope first = BoundedParser.parse(
+                    data.getDataCount() == 0 ? ByteString.EMPTY : data.getData(0), Envelope.getDefaultInstance());
+            Payload payload = BoundedParser.parse(first.getPayload(), Payload.getDefaultInstance());
+            return Printable.of(
+                    BoundedParser.parse(payload.getHeader().getChannelHeader(), ChannelHeader.getDefaultInstance())
+                            .getChannelId());
+        } catch (InvalidProtocolBufferException malformed) {
+            return "";
+        }
     }
 
     /** Joins with a snapshot. Joining goes on when the caller has waited long enough; JoinBySnapshotStatus tells of the end. */
@@ -111,7 +143,7 @@ record ConfigurationChaincode(ServedChannels channels, ChannelAdministration adm
     private Response list(UnpackedProposal proposal) {
         Optional<Rejection> refusal = access.checkLocal(LocalRole.MEMBER, proposal.creator());
         if (refusal.isPresent()) {
-            return error("access denied for [GetChannels]: [" + refusal.get().detail() + "]");
+            return denied(proposal, RefusalTexts.ofLocalProposal(LocalRole.MEMBER, refusal.get()));
         }
         ChannelQueryResponse.Builder answer = ChannelQueryResponse.newBuilder();
         for (ChannelId channel : channels.names()) {
@@ -131,7 +163,8 @@ record ConfigurationChaincode(ServedChannels channels, ChannelAdministration adm
     private Response ofChannel(UnpackedProposal proposal, ByteString name, Function<ServedChannel, Response> answer) {
         Optional<ServedChannel> channel = channels.find(name.toStringUtf8());
         if (channel.isEmpty()) {
-            return error("Unknown channel ID, " + name.toStringUtf8());
+            return error((proposal.function().equals("GetConfigBlock") ? "Unknown" : "unknown") + " channel ID, "
+                    + name.toStringUtf8());
         }
         Optional<Rejection> refusal =
                 access.checkChannel(channel.get().id(), NAME + "/" + proposal.function(), proposal.creator());

@@ -55,6 +55,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         this.system = Map.of(
                 ConfigurationChaincode.NAME, new ConfigurationChaincode(channels, administration, access),
                 QueryChaincode.NAME, new QueryChaincode(channels, access),
+                LegacyLifecycle.NAME, new LegacyLifecycle(channels, access),
                 StateChaincode.NAME, new StateChaincode(channels, access));
     }
 
@@ -149,7 +150,8 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
     /** As Fabric's peers do, signs what was asked in a channel and has succeeded: clients with an SDK check that of mere queries, too. */
     private CompletableFuture<ProposalResponse> invoke(SystemChaincode chaincode, UnpackedProposal proposal) {
         if (proposal.channel().isEmpty()) {
-            requireOwnOrganisation(proposal);
+            // Such a proposal must come from our own organisation, whatever it asks for.
+            requireMember(proposal);
         }
         if (!proposal.channel().isEmpty() && channels.find(proposal.channel()).isEmpty()) {
             return CompletableFuture.completedFuture(Answer.refusal("channel '" + proposal.channel() + "' not found")
@@ -158,18 +160,20 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         long begun = System.nanoTime();
         return chaincode.invoke(proposal).thenApply(response -> {
             settings.metrics().answered(proposal, true, begun);
-            return response.getStatus() == SystemChaincode.OK
-                    ? Answer.ofSystemChaincode(proposal, response).signedBy(self)
-                    : ProposalResponse.newBuilder().setResponse(response).build();
+            if (response.getStatus() != SystemChaincode.OK
+                    && !proposal.channel().isEmpty()) {
+                // Each function has checked its policy, which a non-member fails too, but Fabric has other words for
+                // that.
+                requireMember(proposal);
+            }
+            return Answer.ofSystemChaincode(proposal, response).signedBy(self);
         });
     }
 
-    /** A proposal that names no channel in its header must come from our own organisation, whatever it asks for. */
-    private void requireOwnOrganisation(UnpackedProposal proposal) {
-        access.checkLocal(AccessControl.LocalRole.MEMBER, proposal.creator()).ifPresent(stranger -> {
+    private void requireMember(UnpackedProposal proposal) {
+        access.checkMember(proposal.channel(), proposal.creator()).ifPresent(why -> {
             throw Status.PERMISSION_DENIED
-                    .withDescription("error validating proposal: access denied: channel [] creator is not of this"
-                            + " peer's organisation: " + stranger.detail())
+                    .withDescription("error validating proposal: " + why.detail())
                     .asRuntimeException();
         });
     }

@@ -8,12 +8,15 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainInfo;
+import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -24,6 +27,7 @@ import org.hyperledger.fabric.protos.peer.Response;
 record QueryChaincode(ServedChannels channels, AccessControl access) implements SystemChaincode {
     static final String NAME = "qscc";
     private static final long LAST = -1;
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
     @Override
     public CompletableFuture<Response> invoke(UnpackedProposal proposal) {
@@ -56,25 +60,35 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
                 count < 3 ? ByteString.EMPTY : proposal.arguments().get(2));
     }
 
+    /** Applications tell "not found" from a failure by these texts, so they are Fabric's to the letter. */
     private static Response query(String function, ServedChannel channel, ByteString argument) {
+        Chain chain = channel.chain();
+        String text = argument.toStringUtf8();
         return switch (function) {
-            case "GetChainInfo" -> success(info(channel.chain()).toByteString());
-            case "GetBlockByNumber" -> byNumber(channel, argument.toStringUtf8());
-            case "GetBlockByHash" -> found(channel, channel.chain().blockByHash(argument), "block with that hash");
-            case "GetBlockByTxID" ->
+            case "GetChainInfo" -> success(info(chain).toByteString());
+            case "GetBlockByNumber" -> byNumber(channel, text);
+            case "GetBlockByHash" ->
                 found(
-                        channel,
-                        channel.chain().blockByTransaction(argument.toStringUtf8()),
-                        "block with txID " + argument.toStringUtf8());
+                        chain.blockByHash(argument),
+                        "block hash " + text,
+                        () -> "no such block hash [" + Hex.of(argument) + "] in index");
+            case "GetBlockByTxID" ->
+                found(chain.blockByTransaction(text), "block for txID " + text, () -> noTransaction(chain, text));
             case "GetTransactionByID" ->
                 found(
-                        channel,
-                        channel.chain()
-                                .transaction(argument.toStringUtf8())
-                                .map(stored -> processed(stored.envelope(), stored.code())),
-                        "transaction with id " + argument.toStringUtf8());
+                        chain.transaction(text).map(stored -> processed(stored.envelope(), stored.code())),
+                        "transaction with id " + text,
+                        () -> noTransaction(chain, text));
             default -> error("Requested function " + function + " not found.");
         };
+    }
+
+    private static String noTransaction(Chain chain, String id) {
+        return chain.isBeforeFirst(id)
+                ? "details for the TXID [" + id
+                        + "] not available. Ledger bootstrapped from a snapshot. First available block = ["
+                        + chain.first() + "]"
+                : "no such transaction ID [" + id + "] in index";
     }
 
     private static BlockchainInfo info(Chain chain) {
@@ -103,18 +117,31 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
 
     /** The largest 64-bit number stands for the last block, as in Fabric's block store. */
     private static Response byNumber(ServedChannel channel, String text) {
+        if (!DIGITS.matcher(text).matches()) {
+            return badNumber(text, "invalid syntax");
+        }
         long number;
         try {
             number = Long.parseUnsignedLong(text);
         } catch (NumberFormatException e) {
-            return error("Failed to parse block number '" + text + "': it must be a decimal number");
+            return badNumber(text, "value out of range");
         }
         long wanted = number == LAST ? channel.chain().height() - 1 : number;
-        return found(channel, channel.block(wanted).map(Block::toByteString), "block number " + text);
+        String shown = Long.toUnsignedString(wanted);
+        return found(
+                channel.block(wanted).map(Block::toByteString),
+                "block number " + Long.toUnsignedString(number),
+                () -> Long.compareUnsigned(wanted, channel.chain().first()) < 0
+                        ? "cannot serve block [" + shown + "]. " + channel.beginning()
+                        : "no such block number [" + shown + "] in index");
     }
 
-    private static Response found(ServedChannel channel, Optional<ByteString> answer, String what) {
-        String why = channel.chain().first() == 0 ? "there is none" : "it is not here. " + channel.beginning();
-        return answer.map(SystemChaincode::success).orElseGet(() -> error("Failed to get " + what + ": " + why));
+    private static Response badNumber(String text, String why) {
+        return error("Failed to parse block number with error strconv.ParseUint: parsing \"" + text + "\": " + why);
+    }
+
+    private static Response found(Optional<ByteString> answer, String what, Supplier<String> whyNot) {
+        return answer.map(SystemChaincode::success)
+                .orElseGet(() -> error("Failed to get " + what + ", error " + whyNot.get()));
     }
 }

@@ -2,7 +2,7 @@ package dev.grapevine.services.gateway;
 
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.proto.Rejection;
+import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeer;
@@ -69,10 +69,12 @@ record ProposalGate(ServedChannels channels) {
 
     /** Why the creator may not make a proposal; empty if the creator may. */
     static Optional<String> refusal(Proposed proposed) {
+        SignedData creator = proposed.proposal().creator();
         return proposed.channel()
-                .authorise(resource(proposed.proposal()), proposed.proposal().creator())
-                .map(Rejection::detail)
-                .map(why -> "error validating proposal: access denied: channel ["
-                        + proposed.proposal().channel() + "]: " + why);
+                .authorise(resource(proposed.proposal()), creator)
+                .map(why -> proposed.channel()
+                        .checkMember(creator)
+                        .map(stranger -> "error validating proposal: " + stranger.detail())
+                        .orElseGet(() -> why.detail() + "; access denied"));
     }
 }

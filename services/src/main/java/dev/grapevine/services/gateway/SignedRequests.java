@@ -43,7 +43,7 @@ final class SignedRequests {
         found.authorise(resource, caller).ifPresent(refusal -> {
             throw GatewayErrors.of(
                     Code.PERMISSION_DENIED,
-                    "access denied for [" + resource + "][" + channel + "]: [" + refusal.detail() + "]");
+                    refusal.detail() + "; access denied for " + resource + " in channel " + channel);
         });
         return found;
     }

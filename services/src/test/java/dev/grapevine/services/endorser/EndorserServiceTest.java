@@ -133,7 +133,11 @@ class EndorserServiceTest {
         String first = "First available block = [" + RecordedLedger.BLOCKS.size() + "]";
 
         assertRefused(query("GetBlockByNumber", text("0")), first);
-        assertRefused(query("GetTransactionByID", text("old")), first);
+        assertRefused(
+                query("GetTransactionByID", text(RecordedLedger.id(1, 0))),
+                "details for the TXID [" + RecordedLedger.id(1, 0)
+                        + "] not available. Ledger bootstrapped from a snapshot. " + first);
+        assertRefused(query("GetTransactionByID", text("new")), "no such transaction ID [new] in index");
         assertRefused(
                 call("reader", "cscc", text("GetConfigBlock"), text(RecordedLedger.NAME)), "GetChannelConfig tells");
     }
@@ -188,14 +192,53 @@ class EndorserServiceTest {
 
     @Test
     void tellsWhatIsNotThere() {
-        assertRefused(query("GetBlockByNumber", text("2")), "Failed to get block number 2");
-        assertRefused(query("GetBlockByNumber", text("two")), "Failed to parse block number");
-        assertRefused(query("GetBlockByHash", text("x")), "Failed to get block");
-        assertRefused(query("GetTransactionByID", text("x")), "Failed to get transaction with id x");
+        assertRefused(
+                query("GetBlockByNumber", text("2")),
+                "Failed to get block number 2, error no such block number [2] in index");
+        assertRefused(
+                query("GetBlockByNumber", text("+1")),
+                "Failed to parse block number with error strconv.ParseUint: parsing \"+1\": invalid syntax");
+        assertRefused(
+                query("GetBlockByHash", text("x")),
+                "Failed to get block hash x, error no such block hash [78] in index");
+        assertRefused(
+                query("GetBlockByTxID", text("x")),
+                "Failed to get block for txID x, error no such transaction ID [x] in index");
+        assertRefused(
+                query("GetTransactionByID", text("x")),
+                "Failed to get transaction with id x, error no such transaction ID [x] in index");
         assertRefused(query("GetBlockByNumber"), "missing 3rd argument");
         assertRefused(query("GetEverything", text("x")), "Requested function GetEverything not found.");
         assertRefused(call("reader", "qscc", text("GetChainInfo"), text("other")), "Invalid chain ID, other");
         assertRefused(callAsStranger("qscc", text("GetChainInfo"), text(RecordedLedger.NAME)), "access denied");
+    }
+
+    @Test
+    void lsccListsNoChaincodes() {
+        TestProposal explorers = new TestProposal("reader", "lscc", List.of(text("GetChaincodes")));
+        explorers.channel.setChannelId(RecordedLedger.NAME);
+
+        for (Response list : List.of(send(explorers), call("admin", "lscc", text("getinstalledchaincodes")))) {
+            assertThat(list.getStatus()).isEqualTo(200);
+            assertThat(list.getPayload()).isEmpty();
+        }
+        assertThat(ledger.peer.resources).containsExactly("lscc/GetInstantiatedChaincodes");
+        assertRefused(call("member", "lscc", text("getinstalledchaincodes")), "access denied");
+        assertRefused(call("admin", "lscc", text("deploy"), text("lab")), "LSCC is now read-only");
+    }
+
+    @Test
+    void refusesAdministrationInFabricsWords() {
+        String admins =
+                "Failed verifying that proposal's creator satisfies local MSP principal during channelless check"
+                        + " policy with policy [Admins]: [member is none]";
+
+        assertRefused(
+                call("member", "cscc", text("JoinChainBySnapshot"), text("/snapshots/7")),
+                "access denied for [JoinChainBySnapshot]: [" + admins + "]");
+        assertRefused(
+                call("member", "cscc", text("JoinBySnapshotStatus")),
+                "access denied for [JoinBySnapshotStatus]: " + admins);
     }
 
     @Test

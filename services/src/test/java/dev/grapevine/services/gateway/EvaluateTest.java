@@ -234,6 +234,16 @@ class EvaluateTest {
     }
 
     @Test
+    void anUnknownTransactionIsTheErrorOfAChaincodeAsInFabric() {
+        var refusal = refused(() -> evaluate(proposal("qscc", "GetTransactionByID", TestGateway.CHANNEL.name(), "x")));
+
+        assertThat(refusal.code()).isEqualTo(Status.Code.UNKNOWN);
+        assertThat(refusal.message())
+                .isEqualTo("evaluate call to endorser returned error: chaincode response 500, Failed to get transaction"
+                        + " with id x, error no such transaction ID [x] in index");
+    }
+
+    @Test
     void bothersNobodyWithWhatIsNoProposalOfAWriter() throws Exception {
         gateway.endorser(ORG1, 30, () -> success("answer", ""));
 

@@ -77,6 +77,11 @@ final class OneChannel implements ChannelAdministration, AccessControl {
     }
 
     @Override
+    public Optional<Rejection> checkMember(String channel, SignedData caller) {
+        return Optional.empty();
+    }
+
+    @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
         return Optional.empty();
     }
