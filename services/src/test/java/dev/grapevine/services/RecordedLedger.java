@@ -61,9 +61,7 @@ public final class RecordedLedger implements AutoCloseable {
         if (snapshot == null) {
             directory.create(RecordedChain.CHANNEL, BLOCKS.get(0).toByteString());
         } else {
-            directory.create(
-                    snapshot,
-                    new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run));
+            directory.create(snapshot, VALIDATION);
         }
         stored = directory.open(RecordedChain.CHANNEL, loop, validation);
         trust.apply(RecordedChain.CHANNEL, CONFIG, 0);

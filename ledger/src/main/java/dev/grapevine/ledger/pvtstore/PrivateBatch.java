@@ -160,6 +160,11 @@ final class PrivateBatch {
 
     /** Those of some key hashes that were purged at a place or later. A purge leaves no earlier mention, so its mark is the next row. */
     Set<ByteString> purgedSince(Space collection, Set<ByteString> keyHashes, Height place) throws RocksDBException {
+        return purgedSince(open, collection, keyHashes, place);
+    }
+
+    static Set<ByteString> purgedSince(RocksTables open, Space collection, Set<ByteString> keyHashes, Height place)
+            throws RocksDBException {
         Set<ByteString> purged = new HashSet<>();
         try (RocksIterator rows = open.db().newIterator(open.of(Table.PRIVATE_KEYS))) {
             for (ByteString keyHash : keyHashes) {

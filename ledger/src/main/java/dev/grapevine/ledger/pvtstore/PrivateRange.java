@@ -10,6 +10,7 @@ import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateSnapshot;
+import dev.grapevine.proto.Sha256;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -68,7 +69,7 @@ final class PrivateRange extends EntryCursor {
         for (ByteString key = nextKey(); key != null; key = nextKey()) {
             KeyedEntry arrived = late.get(key);
             if (arrived != null) {
-                return arrived;
+                return new KeyedEntry(key, values.unlessPurged(collection, Sha256.of(key), arrived.entry()));
             }
             Optional<StateEntry> stored = values.stored(collection, key);
             if (stored.isPresent()) {

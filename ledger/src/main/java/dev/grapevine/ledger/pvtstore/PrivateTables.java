@@ -37,6 +37,10 @@ public final class PrivateTables implements StateParticipant {
     final MissingCounts counts = new MissingCounts();
     private final List<PrivateDataListener> listeners = new CopyOnWriteArrayList<>();
     final Meters.Counter late;
+
+    /** The last block that has purged a key since the ledger was opened or cleared; -1 if there is none. It is set before that block is written. */
+    volatile long lastPurge = -1;
+
     private final Predicate<Definition.Collection> kept;
     private final Supplier<Instant> clock;
 
@@ -116,6 +120,9 @@ public final class PrivateTables implements StateParticipant {
     /** Adds to a block's batch what becomes of private data with the block. */
     @Override
     public void follow(StateWrite write) throws RocksDBException {
+        if (write.isClearing()) {
+            lastPurge = -1;
+        }
         Optional<ValidatedBlock> block = write.block();
         if (block.isPresent()) {
             new PrivateCommit(this, new PrivateBatch(write, counts), block.get()).add();

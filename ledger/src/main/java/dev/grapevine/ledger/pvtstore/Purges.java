@@ -73,6 +73,7 @@ final class Purges {
         Set<SetId> sets = new HashSet<>();
         for (var purge : keys.entrySet()) {
             Purged key = purge.getKey();
+            tables.lastPurge = purge.getValue().block();
             changes.removeValue(key.collection(), key.hash()).ifPresent(plain -> known.put(key, plain));
             byte[] row = StateKeys.entry(key.collection(), key.hash());
             TableRows.each(changes.open, Table.PRIVATE_KEYS, row, (mention, mark) -> {

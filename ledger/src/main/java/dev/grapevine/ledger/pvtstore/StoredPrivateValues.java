@@ -66,7 +66,22 @@ final class StoredPrivateValues implements PrivateValues {
     private Optional<StateEntry> matching(Space collection, ByteString keyHash, ByteString value) {
         return snapshot.entry(collection, keyHash)
                 .filter(hashed -> hashed.value().equals(Sha256.of(value)))
-                .map(hashed -> new StateEntry(value, hashed.metadata(), hashed.version()));
+                .map(hashed ->
+                        unlessPurged(collection, keyHash, new StateEntry(value, hashed.metadata(), hashed.version())));
+    }
+
+    /** A purged value must not be served from an older snapshot. The read fails, since leaving the key out would falsify the result. */
+    StateEntry unlessPurged(Space collection, ByteString keyHash, StateEntry entry) {
+        long lastPurge = tables.lastPurge;
+        if (lastPurge >= entry.version().block()
+                && lastPurge >= snapshot.height()
+                && tables.chain.use(
+                        open -> !PrivateBatch.purgedSince(open, collection, Set.of(keyHash), entry.version())
+                                .isEmpty())) {
+            throw new IllegalStateException(
+                    "a key of collection " + collection + " was purged while it was being read; try again");
+        }
+        return entry;
     }
 
     @Override

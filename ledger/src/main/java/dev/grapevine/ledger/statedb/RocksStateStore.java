@@ -274,7 +274,7 @@ public final class RocksStateStore implements StateStore {
 
     /** The tables as they are now. Close it. */
     public StateSnapshot snapshot() {
-        return new StateSnapshot(chain);
+        return new StateSnapshot(chain, snapshotHeights);
     }
 
     /** The state as it is now, to simulate transactions on. Close it. */
@@ -282,7 +282,7 @@ public final class RocksStateStore implements StateStore {
         Object current = build;
         StateSnapshot snapshot = snapshot();
         try {
-            StateRevision revision = new StateRevision(current, snapshot.height(snapshotHeights));
+            StateRevision revision = new StateRevision(current, snapshot.height());
             return new RocksMoment(this, snapshot, revision, privateValues.apply(snapshot), database);
         } catch (RuntimeException e) {
             snapshot.close();

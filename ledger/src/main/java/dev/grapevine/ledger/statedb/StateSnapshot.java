@@ -37,9 +37,12 @@ public final class StateSnapshot implements AutoCloseable {
     private final BlockStore chain;
     private final RocksTables tables;
     private final Snapshot snapshot;
+    private final SnapshotHeights heights;
+    private volatile long height = -1;
     private volatile boolean closed;
 
-    StateSnapshot(BlockStore chain) {
+    StateSnapshot(BlockStore chain, SnapshotHeights heights) {
+        this.heights = heights;
         this.chain = chain;
         try (ChannelDatabase.Hold hold = chain.hold()) {
             this.tables = hold.tables();
@@ -79,14 +82,17 @@ public final class StateSnapshot implements AutoCloseable {
     }
 
     /** The number of blocks in the state. */
-    long height(SnapshotHeights heights) {
-        long sequence = read((open, options) -> snapshot.getSequenceNumber());
-        return heights.of(
-                tables,
-                sequence,
-                () -> StateNotes.savepoint(
-                                get(Table.NOTES, StateNotes.SAVEPOINT).orElse(null))
-                        .height());
+    public long height() {
+        if (height < 0) {
+            long sequence = read((open, options) -> snapshot.getSequenceNumber());
+            height = heights.of(
+                    tables,
+                    sequence,
+                    () -> StateNotes.savepoint(
+                                    get(Table.NOTES, StateNotes.SAVEPOINT).orElse(null))
+                            .height());
+        }
+        return height;
     }
 
     /** As {@link WorldState#scan}. The rows are read in chunks, so that no iterator stays open while a chaincode thinks. */

@@ -155,6 +155,25 @@ class PrivateSimulationTest {
     }
 
     @Test
+    void failsRatherThanServeAValueThatHasBeenPurgedSinceItBegan() {
+        channel.write("ours", set("kept", "1", "purged", "2"));
+
+        try (Simulator simulation = simulation()) {
+            channel.purge("ours", "purged");
+
+            assertThat(get(simulation, "kept")).isEqualTo("1");
+            assertThatThrownBy(() -> get(simulation, "purged")).hasMessageContaining("was purged");
+            assertThatThrownBy(() -> range(simulation)).hasMessageContaining("was purged");
+        }
+        channel.write("ours", set("purged", "2"));
+        try (Simulator simulation = simulation()) {
+            channel.purge("ours", "another");
+
+            assertThat(range(simulation)).containsExactly("kept=1", "purged=2");
+        }
+    }
+
+    @Test
     void seesNothingOfAKeyThatWasPurgedBeforeItBeganOrBeforeTheValueArrived() {
         channel.write("ours", set("early", "1"));
         channel.purge("ours", "early");
