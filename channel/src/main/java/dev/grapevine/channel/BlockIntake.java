@@ -114,8 +114,8 @@ final class BlockIntake {
                 ports.reject(
                         claim.from(),
                         "conflicting-block",
-                        "another block " + Long.toUnsignedString(claim.number()) + " of " + channel
-                                + " was verified before");
+                        "a different block " + Long.toUnsignedString(claim.number()) + " of " + channel
+                                + " has already been verified");
             case SEEN -> ports.drop("duplicate-block");
             case TOO_OLD -> ports.drop("old-block");
             case NEW -> {

@@ -47,7 +47,9 @@ final class LeadershipInbox {
                 received.sender().mspId().equals(ports.self().mspId()) && ports.isOwnOrganisation(creator);
         if (!ownOrganisation) {
             ports.reject(
-                    received.sender(), "foreign-leadership-message", "sender or creator is not of our organisation");
+                    received.sender(),
+                    "foreign-leadership-message",
+                    "the sender or creator is not in this peer's organisation");
         } else if (!creator.equals(ports.self().pkiId()) && seen.isFresh(message)) {
             verify(received, creator);
         }
@@ -66,7 +68,7 @@ final class LeadershipInbox {
     private void admit(ReceivedMessage received, boolean valid) {
         if (!valid) {
             ports.reject(
-                    received.sender(), "bad-leadership-signature", "a leadership message whose signature is wrong");
+                    received.sender(), "bad-leadership-signature", "the leadership message has an invalid signature");
         } else if (seen.add(received.message()) == MessageStore.Outcome.ADDED) {
             delivery.accept(received.message());
         }

@@ -48,7 +48,12 @@ final class MembershipTracker {
         last = now;
         known.set(now.size());
         if (!online.isEmpty() || !offline.isEmpty()) {
-            LOG.info("{} other peers in {}{}{}", now.size(), channel, told("come", online), told("gone", offline));
+            LOG.info(
+                    "Channel membership changed: peers={} channel={}{}{}",
+                    now.size(),
+                    channel,
+                    told("online", online),
+                    told("offline", offline));
         }
     }
 

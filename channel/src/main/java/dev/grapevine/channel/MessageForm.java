@@ -25,7 +25,7 @@ final class MessageForm {
             return "no PKI-ID or no channel MAC of 32 bytes";
         }
         if (info.getProperties().getChaincodesCount() > MAX_CHAINCODES) {
-            return info.getProperties().getChaincodesCount() + " chaincodes; at most " + MAX_CHAINCODES;
+            return info.getProperties().getChaincodesCount() + " chaincodes exceed the limit of " + MAX_CHAINCODES;
         }
         return info.hasTimestamp() && message.isSigned() ? null : "no timestamp or no signature";
     }
@@ -43,7 +43,7 @@ final class MessageForm {
             return "no data message";
         }
         if (!message.message().getChannel().equals(channel)) {
-            return "of another channel";
+            return "the message belongs to another channel";
         }
         Payload payload = message.message().getDataMsg().getPayload();
         return payload.getData().isEmpty() ? "no block" : null;

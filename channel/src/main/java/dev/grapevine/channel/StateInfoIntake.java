@@ -61,7 +61,7 @@ final class StateInfoIntake {
         if (subject.equals(ports.self().pkiId()) || !cache.isFresh(message) || isBeingChecked(message)) {
             done.accept(false);
         } else if (!message.message().getStateInfo().getChannelMAC().equals(channel.mac(subject))) {
-            ports.reject(from, "wrong-channel-mac", "state info of " + subject + " is not of " + channel);
+            ports.reject(from, "wrong-channel-mac", "the state info of " + subject + " is not for " + channel);
             done.accept(false);
         } else if (ports.organisationOf(subject).isEmpty()) {
             // It came before the identity was pulled: an honest relay is not to blame, and the next pull brings it
@@ -69,7 +69,7 @@ final class StateInfoIntake {
             ports.drop("state-info-of-unknown-identity");
             done.accept(false);
         } else if (!view.isOfChannel(subject)) {
-            ports.reject(from, "not-of-the-channel", subject + " is of no organisation of " + channel);
+            ports.reject(from, "not-of-the-channel", subject + " is not in an organisation of " + channel);
             done.accept(false);
         } else if (!check(message, subject, valid -> done.accept(admit(message, from, valid)))) {
             ports.drop("verification-backlog");

@@ -67,7 +67,10 @@ final class UnjoinedStateInfo {
 
     private void admit(ReceivedMessage received, boolean valid) {
         if (!valid) {
-            ports.reject(received.sender(), "bad-state-info-signature", "of a channel we have not joined");
+            ports.reject(
+                    received.sender(),
+                    "bad-state-info-signature",
+                    "the state info is for a channel that this peer has not joined");
         } else if (seen.add(received.message()) == MessageStore.Outcome.ADDED) {
             node.push(received.message(), received.sender().pkiId());
         }

@@ -77,13 +77,14 @@ class CommandTest {
         CommandRun run = CommandRun.of("channel", "list", option, "nowhere", "--msp-id=Org1MSP");
 
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.err()).contains("there is no folder " + Path.of(missing).toAbsolutePath() + "; check " + option);
+        assertThat(run.err())
+                .contains("there is no directory " + Path.of(missing).toAbsolutePath() + "; check " + option);
     }
 
     @Test
     void aFolderGivenForAFileIsNotCalledByTheNameOfAnError(@TempDir Path folder) {
         assertThat(CommandRun.of("inspect", "block", folder.toString()).err())
-                .contains("cannot read " + folder + ": it is a folder, not a file");
+                .contains("cannot read " + folder + ": it is a directory, not a file");
         assertThat(CommandRun.of("doctor", "--config", folder.toString()).err())
                 .contains("there is no " + folder.resolve("core.yaml"));
     }

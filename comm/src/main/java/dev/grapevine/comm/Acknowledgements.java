@@ -40,7 +40,7 @@ final class Acknowledgements {
 
         private void add(RemotePeer peer) {
             if (peer.pkiId() == null) {
-                results.put(peer, "its PKI-ID is not known, so its acknowledgement could not be told");
+                results.put(peer, "its PKI-ID is unknown, so its acknowledgement cannot be recognised");
             } else {
                 outstanding.put(peer.pkiId(), peer);
             }
@@ -67,7 +67,7 @@ final class Acknowledgements {
 
         private void finishIfDone() {
             if (sealed && (outstanding.isEmpty() || successes >= minimum)) {
-                finish("not waited for: enough others had acknowledged");
+                finish("not awaited, because enough other peers had acknowledged");
             }
         }
 
@@ -97,7 +97,9 @@ final class Acknowledgements {
         Waiting other = full ? null : byNonce.putIfAbsent(nonce, waiting);
         if (full || other != null) {
             waiting.outstanding.clear();
-            String why = full ? "too many sends wait for acknowledgements" : "another send waits for this nonce";
+            String why = full
+                    ? "too many messages are waiting for acknowledgements"
+                    : "another message with this nonce is waiting for an acknowledgement";
             peers.forEach(peer -> waiting.results.put(peer, why));
             waiting.done.accept(waiting.results);
             return waiting;

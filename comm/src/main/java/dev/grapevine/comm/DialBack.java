@@ -64,7 +64,9 @@ final class DialBack {
     }
 
     private String fault(AuthenticatedStream probe, Rejection why) {
-        return probe.connection().mspId().equals(organisation) ? why.detail() : "it was not found there";
+        return probe.connection().mspId().equals(organisation)
+                ? why.detail()
+                : "the peer was not found at that address";
     }
 
     private void answer(FrameStream stream, List<String> faults) {

@@ -77,7 +77,7 @@ final class DialTable {
     private @Nullable Dial dialOf(RemotePeer peer) {
         Dial known = dials.get(key(peer));
         if (known != null && known.isOverdue(scheduler.nanoTime())) {
-            settle(known, Verdict.rejected("no-outcome", "nothing came of dialling " + known.peer()));
+            settle(known, Verdict.rejected("no-outcome", "could not connect to " + known.peer()));
         }
         if (known != null && (known.isRunning() || known.peer().endpoint().equals(peer.endpoint()))) {
             return known;

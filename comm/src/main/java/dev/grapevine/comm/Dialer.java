@@ -76,7 +76,7 @@ final class Dialer {
     private static Verdict<AuthenticatedStream> noProbe(AuthenticatedStream proven) {
         if (proven.probe()) {
             proven.stream().abort("a responder must not probe");
-            return Verdict.rejected("responder-probes", "the peer we dialled presented itself as a probe");
+            return Verdict.rejected("responder-probes", "the dialled peer sent a probe handshake");
         }
         return Verdict.accepted(proven);
     }

@@ -175,7 +175,8 @@ public final class GossipComm implements Comm {
 
     private static <T> Verdict<T> notFound(RemotePeer peer) {
         return Verdict.rejected(
-                "unproven-address", peer + " was not found there so often that it is not tried for a minute");
+                "unproven-address",
+                peer + " repeatedly failed to authenticate at this address, so it is not dialled for a minute");
     }
 
     /** Finds out whether a peer is where it says, if that may be tried now. */
@@ -201,7 +202,7 @@ public final class GossipComm implements Comm {
 
     @Override
     public void close(PkiId peer, String reason) {
-        LOG.debug("closing the link to {}: {}", peer, reason);
+        LOG.debug("Closing a gossip connection: peer={} reason={}", peer, reason);
         links.close(peer, reason);
     }
 
@@ -247,7 +248,10 @@ public final class GossipComm implements Comm {
             queue.drop("stopped");
             return;
         }
-        LOG.debug("linked with {}, {}", proven.connection(), dial == null ? "which dialled us" : "which we dialled");
+        LOG.debug(
+                "Gossip connection established: peer={} direction={}",
+                proven.connection(),
+                dial == null ? "inbound" : "outbound");
         FrameIntake intake = new FrameIntake(proven.stream(), config, receiveBudget);
         links.admit(new Link(proven, dial, scheduler.nanoTime(), queue, intake, counters, linkOwner));
     }
@@ -273,14 +277,17 @@ public final class GossipComm implements Comm {
             dial.waiting().moveTo(queue);
             admit(proven, dial, queue);
             if (expected != null && !expected.equals(proven.connection().pkiId())) {
-                LOG.info("{} answers in place of {}", proven.connection(), expected);
+                LOG.info(
+                        "A different peer responded at the dialled address: found={} expected={}",
+                        proven.connection(),
+                        expected);
                 scheduler.attempt(() -> identitySwitch.accept(expected));
             }
         }
 
         @Override
         public void failed(Dial dial, Rejection why) {
-            LOG.debug("cannot reach {}: {}", dial.peer(), why);
+            LOG.debug("Cannot reach a peer: peer={} reason={}", dial.peer(), why);
             PkiId pkiId = dial.peer().pkiId();
             if (pkiId == null) {
                 return;
@@ -313,7 +320,7 @@ public final class GossipComm implements Comm {
             } else if (message.type() == ContentCase.CONN
                     || (message.type() == ContentCase.EMPTY
                             && message.extension().isEmpty())) {
-                LOG.trace("{} means nothing here", accepted);
+                LOG.trace("Ignoring a message: {}", accepted);
             } else {
                 receiver.accept(accepted);
             }
@@ -327,7 +334,7 @@ public final class GossipComm implements Comm {
 
         @Override
         public void ended(Link link, StreamEnd end) {
-            LOG.debug("the link to {} has ended: {}", link.remote(), end.detail());
+            LOG.debug("Gossip connection closed: peer={} reason={}", link.remote(), end.detail());
             if (!links.ended(link) || retries(link, end)) {
                 return;
             }

@@ -70,7 +70,7 @@ final class HalfOpenStreams {
                 streams.stream().collect(Collectors.groupingBy(HalfOpen::connection, Collectors.counting()));
         FairShare.greediest(streams, HalfOpen::host, stream -> ofConnection.getOrDefault(stream.connection(), 1L))
                 .ifPresent(stream -> stream.handshake()
-                        .fail("too-many-half-open", CommLimits.HALF_OPEN + " others are in the handshake"));
+                        .fail("too-many-half-open", CommLimits.HALF_OPEN + " other streams are in the handshake"));
     }
 
     private void settle(FrameStream stream, Verdict<AuthenticatedStream> verdict) {

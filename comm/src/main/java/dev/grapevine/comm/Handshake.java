@@ -77,7 +77,8 @@ final class Handshake implements FrameStream.Listener {
     }
 
     private void start(boolean probe, Duration timeout) {
-        deadline.set(timeout, () -> fail(TIMED_OUT, "no valid introduction within " + timeout.toMillis() + " ms"));
+        deadline.set(
+                timeout, () -> fail(TIMED_OUT, "the handshake was not completed within " + timeout.toMillis() + " ms"));
         stream.listen(this);
         stream.send(terms.introduction.message(stream.localTlsHash(), probe).wire());
         stream.request(1);
@@ -94,7 +95,7 @@ final class Handshake implements FrameStream.Listener {
         if (frame.size() > terms.maxBytes) {
             fail(
                     "too-much-before-handshake",
-                    "a first message of " + frame.size() + " bytes; at most " + terms.maxBytes);
+                    "the first message has " + frame.size() + " bytes, which exceeds the limit of " + terms.maxBytes);
             return;
         }
         terms.turns.take(end -> {
@@ -205,9 +206,9 @@ final class Handshake implements FrameStream.Listener {
         if (!over && !saidAll) {
             conclude(
                     end.reason().equals(Rejection.UNKNOWN_ORGANISATION)
-                            ? Verdict.rejected(Rejection.UNKNOWN_ORGANISATION, "it shares no channel with ours")
+                            ? Verdict.rejected(Rejection.UNKNOWN_ORGANISATION, "it shares no channel with this peer")
                             : Verdict.rejected(
-                                    "handshake-ended", "the stream ended in the handshake: " + end.detail()));
+                                    "handshake-ended", "the stream was closed during the handshake: " + end.detail()));
         }
     }
 }

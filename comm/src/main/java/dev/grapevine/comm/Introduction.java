@@ -42,7 +42,7 @@ record Introduction(SignedGossipMessage message, ConnEstablish conn, ValidIdenti
             }
             PkiId pkiId = new PkiId(conn.getPkiId());
             if (pkiId.equals(self)) {
-                return Verdict.rejected(Rejection.OWN_IDENTITY, "the other side presents our own identity");
+                return Verdict.rejected(Rejection.OWN_IDENTITY, "the other side presents this peer's own identity");
             }
             boolean withheld = tls && remoteTlsHash.isEmpty();
             if (withheld && conn.getTlsCertHash().isEmpty()) {
@@ -60,7 +60,7 @@ record Introduction(SignedGossipMessage message, ConnEstablish conn, ValidIdenti
                     .then(known -> withheld
                             ? Verdict.rejected(
                                     Transport.WITHHELD_CERTIFICATE,
-                                    "the TLS certificate of " + pkiId + " was not shown")
+                                    "the TLS certificate of " + pkiId + " was not presented")
                             : Verdict.accepted(known));
         }
     }

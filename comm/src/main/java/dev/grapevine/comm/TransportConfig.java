@@ -36,7 +36,7 @@ public record TransportConfig(
         Check.positive("peer.connectiontimeout", connectionTimeout);
         if (clientKeepAlive.compareTo(Duration.ofSeconds(60)) < 0) {
             throw new IllegalArgumentException("peer.keepalive.client.interval is " + clientKeepAlive
-                    + "; Fabric peers hang up on keepalives faster than 60 s");
+                    + "; it must be at least 60 s, because Fabric peers disconnect clients that ping more often");
         }
     }
 

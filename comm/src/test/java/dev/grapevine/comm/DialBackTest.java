@@ -81,7 +81,7 @@ class DialBackTest {
 
         DialBack answer = ask(helper, foreigner, "nobody:7051").orElseThrow();
 
-        assertThat(answer.getFault(0)).isEqualTo("it was not found there");
+        assertThat(answer.getFault(0)).isEqualTo("the peer was not found at that address");
     }
 
     @Test
@@ -97,7 +97,7 @@ class DialBackTest {
         assertThat(ask(helper, asking.identity, other.peer.endpoint())
                         .orElseThrow()
                         .getFault(0))
-                .contains("is not tried");
+                .contains("is not dialled");
     }
 
     @Test

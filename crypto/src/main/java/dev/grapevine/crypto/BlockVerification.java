@@ -87,7 +87,11 @@ public final class BlockVerification {
     private void check(ChannelId channel, long number, Copy copy, Consumer<BlockVerdict> done) {
         workers.submit(() -> check.verify(channel, number, copy.bytes()), (verdict, failure) -> {
             if (verdict == null) {
-                LOG.error("block {} of {} could not be checked", Long.toUnsignedString(number), channel, failure);
+                LOG.error(
+                        "Block verification failed unexpectedly: block={} channel={}",
+                        Long.toUnsignedString(number),
+                        channel,
+                        failure);
             }
             done.accept(verdict == null ? new BlockVerdict.Failed(String.valueOf(failure)) : verdict);
         });

@@ -101,7 +101,10 @@ record BlockVerifier(ChannelConfig config, long configBlock) {
         }
         BlockHeader header = block.getHeader();
         if (header.getNumber() != number) {
-            return fault("wrong-number", "claimed to be block " + text(number) + ", is " + text(header.getNumber()));
+            return fault(
+                    "wrong-number",
+                    "the block was announced as number " + text(number) + ", but its header has number "
+                            + text(header.getNumber()));
         }
         List<ByteString> entries = block.getData().getDataList();
         Optional<Rejection> otherChannel = faultOfChannel(number, entries);
@@ -117,7 +120,9 @@ record BlockVerifier(ChannelConfig config, long configBlock) {
         }
         return BlockHash.ofData(block).equals(header.getDataHash())
                 ? Optional.empty()
-                : fault("wrong-data-hash", "the header of block " + text(number) + " is not over its data");
+                : fault(
+                        "wrong-data-hash",
+                        "the data hash in the header of block " + text(number) + " does not match its data");
     }
 
     private Optional<Rejection> faultOfChannel(long number, List<ByteString> entries) {
@@ -130,7 +135,9 @@ record BlockVerifier(ChannelConfig config, long configBlock) {
                 .orElse("");
         return claimed.equals(channel.name())
                 ? Optional.empty()
-                : fault("wrong-channel", "block " + text(number) + " is of channel '" + claimed + "', not " + channel);
+                : fault(
+                        "wrong-channel",
+                        "block " + text(number) + " belongs to channel '" + claimed + "', not to " + channel);
     }
 
     private BlockVerdict unsatisfied(long number, long lastConfig, Rejection why) {

@@ -172,7 +172,7 @@ public final class NetworkTrust implements MessageCrypto {
         MSPPrincipal principal = SignaturePolicy.role(local.id().name(), role);
         return local.deserialize(signed.identity()).then(identity -> {
             if (!identity.verify(signed.signature(), signed.data())) {
-                return Verdict.rejected("bad-signature", "the signature is not of " + identity);
+                return Verdict.rejected("bad-signature", "the signature was not made by " + identity);
             }
             return identity.satisfies(principal)
                     .<Verdict<Identity>>map(Verdict::rejected)

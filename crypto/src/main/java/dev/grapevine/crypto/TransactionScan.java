@@ -29,7 +29,7 @@ public final class TransactionScan {
      */
     public static Optional<Rejection> check(List<ByteString> entries) {
         if (entries.isEmpty()) {
-            return Optional.of(new Rejection("empty-block", "a block holds at least one transaction"));
+            return Optional.of(new Rejection("empty-block", "the block has no transactions"));
         }
         boolean exempt = entries.size() == 1
                 && TransactionHeader.of(entries.get(0))

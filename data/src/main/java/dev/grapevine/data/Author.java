@@ -76,7 +76,7 @@ final class Author {
     private Verdict<Entry> sign(DataContent.Builder content, Instant end, Instant now) {
         Optional<ValidIdentity> identity = ports.peers().identityOf(self.pkiId());
         if (identity.isEmpty() || identity.get().notAfter().isBefore(now)) {
-            return Verdict.rejected("expired-identity", "our own certificate is not valid any more");
+            return Verdict.rejected("expired-identity", "this node's certificate is no longer valid");
         }
         DataContent ended = content.setEnd(
                         earlier(end, identity.get().notAfter()).toEpochMilli())

@@ -114,13 +114,14 @@ public final class EntryStore {
                 || share.bytes + moreBytes > limits.writerBytes() * tolerance) {
             return Optional.of(new Rejection(
                     WRITER_FULL,
-                    "a writer may have " + limits.writerEntries() + " entries and " + limits.writerBytes()
-                            + " bytes in a scope; delete some, or let them end sooner"));
+                    "quota exceeded: a writer may have " + limits.writerEntries() + " entries and "
+                            + limits.writerBytes() + " bytes in a scope; delete entries, or give them a shorter TTL"));
         }
         return byName.size() + more > limits.entries() || bytes + moreBytes > limits.bytes()
                 ? Optional.of(new Rejection(
                         "scope-full",
-                        "a scope holds " + limits.entries() + " entries and " + limits.bytes() + " bytes at most"))
+                        "the scope is full: it holds at most " + limits.entries() + " entries and " + limits.bytes()
+                                + " bytes"))
                 : Optional.empty();
     }
 

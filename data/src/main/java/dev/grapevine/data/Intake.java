@@ -40,28 +40,31 @@ final class Intake {
     /** Why no writer of the scope may write this content; empty if the content is well-formed and has not ended. */
     Optional<Rejection> faultOf(DataContent content, Instant now) {
         if (!content.getScope().equals(scope.name())) {
-            return fault("foreign-entry", "of '" + content.getScope() + "' among those of " + scope);
+            return fault(
+                    "foreign-entry", "an entry of scope '" + content.getScope() + "' was sent with those of " + scope);
         }
         if (content.getNameBytes().size() > limits.keyBytes()
                 || content.getKeyBytes().size() > limits.keyBytes()) {
-            return fault("oversized-key", "a name or key has " + limits.keyBytes() + " bytes at most");
+            return fault("oversized-key", "a name or key may have at most " + limits.keyBytes() + " bytes");
         }
         if (content.getValue().size() > limits.valueBytes()) {
             return fault(
                     "oversized-value",
-                    content.getValue().size() + " bytes; a value has " + limits.valueBytes()
-                            + " at most: share where the data is, and its hash");
+                    content.getValue().size() + " bytes exceed the value size limit of " + limits.valueBytes()
+                            + "; share the data's location and hash instead");
         }
         if (Version.timeOf(content.getVersion()).isAfter(now.plus(Version.TOLERANCE))) {
             return fault(
                     "entry-of-the-future",
-                    "written at " + Version.timeOf(content.getVersion()) + " by its writer's clock; ours says " + now);
+                    "the entry is dated " + Version.timeOf(content.getVersion()) + ", but this node's clock says "
+                            + now);
         }
         Instant end = Instant.ofEpochMilli(content.getEnd());
         return end.isAfter(now.plus(limits.lifetime().multipliedBy(2)).plus(CLOCKS_DIFFER))
                 ? fault(
                         "late-end",
-                        "ends at " + end + "; an entry lives " + limits.lifetime() + ", a deletion twice that")
+                        "the entry expires too late, at " + end + "; the longest TTL is " + limits.lifetime()
+                                + ", and twice that for a tombstone")
                 : Optional.empty();
     }
 
@@ -123,7 +126,7 @@ final class Intake {
                             release.run();
                             if (checked == null) {
                                 // Peers that hold the entries will name them again.
-                                log.warn("could not check entries from {}", from, failure);
+                                log.warn("Could not verify shared data entries: sender={}", from, failure);
                                 return;
                             }
                             checked.faults.forEach(why -> ports.rejections().report(from, why));
@@ -154,10 +157,11 @@ final class Intake {
     Optional<Rejection> faultOf(UnverifiedEntry claim, ValidIdentity writer, MessageCrypto crypto) {
         Optional<MspId> organisation = scope.organisation();
         if (organisation.isPresent() && !organisation.get().equals(writer.mspId())) {
-            return fault("foreign-writer", writer.mspId() + " may not write what " + scope + " shares");
+            return fault("foreign-writer", writer.mspId() + " may not write in the scope " + scope);
         }
         if (writer.notAfter().isBefore(Instant.ofEpochMilli(claim.content().getEnd()))) {
-            return fault("late-end", "the entry outlives its writer's certificate, which ends at " + writer.notAfter());
+            return fault(
+                    "late-end", "the entry outlives its writer's certificate, which expires at " + writer.notAfter());
         }
         ByteString signed = UnverifiedEntry.signedBytes(claim.signed().getContent());
         ByteString signature = claim.signed().getSignature();
@@ -166,7 +170,8 @@ final class Intake {
                 .orElseGet(() -> crypto.verify(writer.serialized(), signature, signed));
         if (!isSigned) {
             return fault(
-                    "bad-entry-signature", "not signed by " + claim.writer() + ", or it may not write in " + scope);
+                    "bad-entry-signature",
+                    "the entry is not signed by " + claim.writer() + ", or that member may not write in " + scope);
         }
         SignaturePolicy rule = ports.rules().policies().get(claim.content().getName());
         return rule == null || crypto.satisfies(writer.serialized(), rule)

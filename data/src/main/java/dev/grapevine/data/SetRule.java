@@ -80,8 +80,8 @@ public enum SetRule {
         }
         long before = changes(said);
         if (isThere(before) != added && before == mostChanges) {
-            throw new IllegalArgumentException("an element of a set of the kind " + this + " changes no more than "
-                    + mostChanges + " times; " + element + " stays as it is");
+            throw new IllegalArgumentException("an element of a " + this + " set may change at most " + mostChanges
+                    + " times, so " + element + " is unchanged");
         }
         long changes = isThere(before) == added ? before : before + 1;
         return Statement.of(collection, element, CounterShares.bytes(changes)).answering(said);

@@ -287,7 +287,11 @@ final class SharedScope {
     void receive(DataDigest message, PkiId from) {
         if (!PartDigest.isWellFormed(message)) {
             ports.rejections()
-                    .report(from, new Rejection("malformed-digest", "64 hashes of a part that six bits more divide"));
+                    .report(
+                            from,
+                            new Rejection(
+                                    "malformed-digest",
+                                    "a digest must have 64 hashes, for a bucket that can be divided further"));
         } else if (!digests.allows(from)) {
             ports.meters()
                     .counter("gossip_dropped", "reason", "too-many-digests")

@@ -22,12 +22,12 @@ record UnverifiedEntry(DataEntry signed, DataContent content, PkiId writer, long
         try {
             DataContent content = BoundedParser.parse(signed.getContent(), DataContent.getDefaultInstance());
             if (!VersionVector.isWellFormed(content.getOverruledList())) {
-                return Verdict.rejected("malformed-entry", "what it overrules is not pairs, or too much");
+                return Verdict.rejected("malformed-entry", "its list of superseded versions is malformed or too long");
             }
             return content.getWriter().size() == Sha256.LENGTH
                     ? Verdict.accepted(new UnverifiedEntry(
                             signed, content, new PkiId(content.getWriter()), nameOf(signed.getContent())))
-                    : Verdict.rejected("malformed-entry", "its writer is no PKI-ID");
+                    : Verdict.rejected("malformed-entry", "its writer is not a PKI-ID");
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-entry", "not a DataContent: " + e.getMessage());
         }

@@ -54,7 +54,7 @@ public record WriteRules(Map<String, SignaturePolicy> policies) {
     }
 
     private static IllegalArgumentException malformed(String rule) {
-        return new IllegalArgumentException("'" + rule + "' does not say who may write what; right would be"
-                + " map/routes OR('Org1MSP.admin','Org2MSP.peer')");
+        return new IllegalArgumentException("'" + rule + "' is not a valid write rule; a rule looks like map/routes"
+                + " OR('Org1MSP.admin','Org2MSP.peer')");
     }
 }

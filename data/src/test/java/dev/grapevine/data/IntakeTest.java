@@ -124,7 +124,7 @@ class IntakeTest {
         assertThat(strict.data.write(Scope.EVERYBODY, held -> own).rejection().reason())
                 .isEqualTo("forbidden-writer");
         assertThatThrownBy(() -> WriteRules.parse(List.of("map/test Org2MSP.admin")))
-                .hasMessageContaining("right would be map/routes OR(");
+                .hasMessageContaining("a rule looks like map/routes OR(");
     }
 
     /** {@code -Ddata.forgeries=1000000} tries more. */

@@ -54,11 +54,12 @@ record Alive(
                     "an alive message with tag " + message.message().getTag());
         }
         if (message.size() > MAX_BYTES) {
-            return Verdict.rejected("oversized-alive", message.size() + " bytes; at most " + MAX_BYTES);
+            return Verdict.rejected(
+                    "oversized-alive", message.size() + " bytes exceed the alive message size limit of " + MAX_BYTES);
         }
         AliveMessage alive = message.message().getAliveMsg();
         if (!alive.hasMembership() || alive.getMembership().getPkiId().isEmpty() || !alive.hasTimestamp()) {
-            return Verdict.rejected("incomplete-alive", "membership, PKI-ID and timestamp must be there");
+            return Verdict.rejected("incomplete-alive", "the membership, PKI-ID or timestamp is missing");
         }
         if (!message.isSigned() || !isSecretComplete(message)) {
             return Verdict.rejected("unsigned-alive", "payload and secret must be signed");

@@ -60,7 +60,9 @@ final class AliveVerifier {
         if (checks.isEmpty() || beingChecked.size() + checks.size() > MAX_IN_FLIGHT) {
             if (!checks.isEmpty()) {
                 ports.reject(
-                        sender, "verification-overload", "more than " + MAX_IN_FLIGHT + " alive messages to check");
+                        sender,
+                        "verification-overload",
+                        "more than " + MAX_IN_FLIGHT + " alive messages are waiting for verification");
             }
             done.accept(List.of());
             return;
@@ -75,7 +77,7 @@ final class AliveVerifier {
             wires.forEach(beingChecked::remove);
             release.run();
             if (passed == null) {
-                log.warn("could not check alive messages from {}", sender, failure);
+                log.warn("Could not verify alive messages: sender={}", sender, failure);
                 done.accept(List.of());
             } else {
                 done.accept(genuine(checks, passed, sender));
@@ -115,7 +117,9 @@ final class AliveVerifier {
             Alive alive = checks.get(i).alive();
             if (!passed.get(i)) {
                 ports.reject(
-                        sender, "bad-alive-signature", "the alive message of " + alive.pkiId() + " is not genuine");
+                        sender,
+                        "bad-alive-signature",
+                        "the alive message of " + alive.pkiId() + " failed verification");
             } else if (isIdentityHeld(alive, sender)) {
                 genuine.add(alive);
             }
@@ -144,7 +148,7 @@ final class AliveVerifier {
     private void dropUnknown(Alive alive, PkiId sender) {
         lastStranger = ports.scheduler().nanoTime();
         ports.drop("alive-of-unknown-identity");
-        log.debug("dropped the alive message of {} from {}: no identity is held", alive.pkiId(), sender);
+        log.debug("Dropped an alive message whose identity is unknown: peer={} sender={}", alive.pkiId(), sender);
     }
 
     /** Whether that has happened within the time in which it would happen again. */

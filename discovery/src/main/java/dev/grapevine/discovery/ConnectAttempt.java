@@ -80,7 +80,7 @@ final class ConnectAttempt {
                 ? Verdict.accepted(found)
                 : Verdict.rejected(
                         "wrong-organisation",
-                        "a peer of " + found.mspId() + " where one of " + required + " should be");
+                        "the peer there belongs to " + found.mspId() + ", but must belong to " + required);
     }
 
     private void probed(Verdict<ConnectionInfo> found) {
@@ -88,11 +88,15 @@ final class ConnectAttempt {
             if (found.rejection().reason().equals(Rejection.UNKNOWN_ORGANISATION)) {
                 sharesNoChannel();
             } else if (attempts <= maxAttempts) {
-                log.warn("cannot connect to {} (attempt {}): {}", endpoint, attempts, found.rejection());
+                log.warn(
+                        "Cannot connect to a bootstrap or anchor peer: endpoint={} attempt={} reason={}",
+                        endpoint,
+                        attempts,
+                        found.rejection());
             }
             again(this::probe);
         } else if (found.value().pkiId().equals(own.pkiId())) {
-            log.info("{} is ourselves", endpoint);
+            log.info("Skipping a bootstrap or anchor peer that is this peer itself: {}", endpoint);
             end();
         } else {
             attempts = 0;
@@ -104,7 +108,7 @@ final class ConnectAttempt {
     private void sharesNoChannel() {
         if (!strange) {
             strange = true;
-            log.info("{} shares no channel with us yet; it is asked again", endpoint);
+            log.info("A bootstrap or anchor peer shares no channel with this peer yet; retrying: {}", endpoint);
         }
     }
 
@@ -139,7 +143,7 @@ final class ConnectAttempt {
     /** A membership response has come, from whomever; done if it answers our request. */
     void answered(long responseNonce) {
         if (nonce != 0 && responseNonce == nonce) {
-            log.info("connected to {}", endpoint);
+            log.info("Connected to a bootstrap or anchor peer: {}", endpoint);
             end();
         }
     }

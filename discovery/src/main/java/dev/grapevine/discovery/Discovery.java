@@ -149,13 +149,15 @@ public final class Discovery implements Membership {
             case EMPTY -> received.message().extension().ifPresent(extension -> handle(extension, received));
             default ->
                 ports.reject(
-                        received.sender(), "not-membership", received.message().type() + " is not about membership");
+                        received.sender(),
+                        "not-membership",
+                        received.message().type() + " is not a membership message");
         }
     }
 
     private void handle(Extension extension, ReceivedMessage received) {
         if (!config.extensions()) {
-            ports.reject(received.sender(), "unexpected-extension", "we do not speak them");
+            ports.reject(received.sender(), "unexpected-extension", "this peer has the protocol extensions disabled");
         } else if (extension.hasMembershipDigest()) {
             answerer.receive(extension.getMembershipDigest(), received);
         } else {

@@ -71,7 +71,7 @@ public record DiscoveryConfig(
         if (aliveExpirationTimeout.compareTo(aliveTimeInterval) <= 0) {
             throw new IllegalArgumentException("peer.gossip.aliveExpirationTimeout is " + aliveExpirationTimeout
                     + "; it must be longer than peer.gossip.aliveTimeInterval (" + aliveTimeInterval
-                    + "), five times that forgives four lost heartbeats");
+                    + "), and five times that interval tolerates four lost heartbeats");
         }
     }
 

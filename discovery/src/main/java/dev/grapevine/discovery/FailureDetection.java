@@ -43,7 +43,7 @@ public record FailureDetection(Kind kind, LivenessConfig swim, double phiThresho
     public FailureDetection {
         if (!(phiThreshold > 0)) {
             throw new IllegalArgumentException("peer.gossip.liveness.phiThreshold is " + phiThreshold
-                    + "; it must be more than 0, 8 is a good value");
+                    + "; it must be greater than 0, and the default is 8");
         }
     }
 

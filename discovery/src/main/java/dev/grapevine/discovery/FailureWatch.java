@@ -59,8 +59,8 @@ final class FailureWatch {
     /** Buries all who have been silent for too long. */
     void check() {
         long now = ports.scheduler().nanoTime();
-        plain.failed(now).forEach(pkiId -> bury(pkiId, "no sign of life"));
-        capable.failed(now).forEach(pkiId -> bury(pkiId, "no sign of life"));
+        plain.failed(now).forEach(pkiId -> bury(pkiId, "its heartbeats have stopped"));
+        capable.failed(now).forEach(pkiId -> bury(pkiId, "its heartbeats have stopped"));
     }
 
     /**
@@ -84,14 +84,14 @@ final class FailureWatch {
     void refused(PkiId pkiId) {
         if (table.isAlive(pkiId) && isProbed(pkiId)) {
             swim.doubt(pkiId);
-            bury(pkiId, "nothing listens at its endpoint");
+            bury(pkiId, "its port is closed");
         }
     }
 
     /** A peer shares no channel with this node any more. The peer is well, so no rumour is spread. */
     void parted(PkiId pkiId) {
         if (table.isAlive(pkiId)) {
-            log.info("peer {} shares no channel with us", pkiId);
+            log.info("A peer no longer shares a channel with this peer: {}", pkiId);
             remove(pkiId, "no common channel");
         }
     }
@@ -113,12 +113,12 @@ final class FailureWatch {
         table.find(pkiId)
                 .ifPresent(known -> known.outdate(time, ports.scheduler().wallNanos()));
         if (table.isAlive(pkiId)) {
-            bury(pkiId, "it has left");
+            bury(pkiId, "it sent a leave message");
         }
     }
 
     private void bury(PkiId pkiId, String why) {
-        log.info("peer {} is gone: {}", pkiId, why);
+        log.info("Peer is offline: peer={} reason={}", pkiId, why);
         remove(pkiId, why);
     }
 

@@ -159,11 +159,14 @@ final class LivenessAdapter implements LivenessPorts {
                 beingChecked.remove(wire);
                 release.run();
                 if (failure != null) {
-                    log.warn("could not check a statement of {}", signer, failure);
+                    log.warn("Could not verify a liveness message: signer={}", signer, failure);
                 } else if (Boolean.TRUE.equals(good)) {
                     genuine.run();
                 } else {
-                    ports.reject(source.sender(), "bad-statement-signature", "not made by " + signer);
+                    ports.reject(
+                            source.sender(),
+                            "bad-statement-signature",
+                            "the liveness message was not signed by " + signer);
                 }
             });
         }

@@ -55,7 +55,7 @@ record MembershipResponder(
     void receive(ReceivedMessage received) {
         PkiId sender = received.sender().pkiId();
         if (!requests.allows(sender)) {
-            ports.reject(sender, "too-many-requests", "membership requests faster than any peer needs");
+            ports.reject(sender, "too-many-requests", "membership requests exceed the rate limit");
             return;
         }
         Verdict<Alive> requester = requester(received.message().message().getMemReq(), sender);
@@ -71,7 +71,9 @@ record MembershipResponder(
             return Alive.read(ports.messages().of(request.getSelfInformation()))
                     .then(alive -> alive.pkiId().equals(sender)
                             ? Verdict.accepted(alive)
-                            : Verdict.rejected("spoofed-request", "the request speaks for " + alive.pkiId()));
+                            : Verdict.rejected(
+                                    "spoofed-request",
+                                    "the request contains the alive message of another peer, " + alive.pkiId()));
         } catch (MalformedMessageException e) {
             return Verdict.rejected("malformed-request", String.valueOf(e.getMessage()));
         }
@@ -105,7 +107,7 @@ record MembershipResponder(
         Optional<MspId> organisation = ports.organisationOf(requester.pkiId());
         boolean reachable = !requester.endpoint().isEmpty();
         if (organisation.isEmpty() || !ports.disclosure().mayLearn(organisation.get(), reachable, own.member())) {
-            ports.comm().close(requester.pkiId(), "it may not know of us");
+            ports.comm().close(requester.pkiId(), "this peer may not be disclosed to it");
             return;
         }
         if (probes && requester.revision() > 0) {
@@ -132,7 +134,7 @@ record MembershipResponder(
     /** Answers a digest with what its sender lacks or holds otherwise. */
     void receive(MembershipDigest digest, ReceivedMessage received) {
         if (!requests.allows(received.sender().pkiId())) {
-            ports.reject(received.sender(), "too-many-requests", "membership digests faster than any peer needs");
+            ports.reject(received.sender(), "too-many-requests", "membership digests exceed the rate limit");
             return;
         }
         PkiId sender = received.sender().pkiId();

@@ -167,8 +167,8 @@ final class OwnAlive {
     /** @throws IllegalArgumentException if it is too much to travel with every heartbeat */
     void describe(ByteString newMetadata) {
         if (newMetadata.size() > MAX_METADATA_BYTES) {
-            throw new IllegalArgumentException(newMetadata.size() + " bytes of metadata; at most " + MAX_METADATA_BYTES
-                    + " travel with a heartbeat");
+            throw new IllegalArgumentException(newMetadata.size() + " bytes of metadata exceed the limit of "
+                    + MAX_METADATA_BYTES + " for an alive message");
         }
         metadata = newMetadata;
         changed();
@@ -189,7 +189,8 @@ final class OwnAlive {
         }
         if (!echo.endpoint().equals(config.externalEndpoint())) {
             log.error(
-                    "another peer with our certificate is at '{}': give every peer a certificate of its own",
+                    "Another peer is using this peer's certificate: endpoint='{}'. Give every peer its own"
+                            + " certificate",
                     echo.endpoint());
         }
         long theirs = echo.sent().incarnation();
@@ -199,6 +200,7 @@ final class OwnAlive {
         newsTime = time;
         incarnations.save(time.incarnation());
         changed();
-        log.warn("others know a later life of ours ({}); going on as {}", echo.sent(), time);
+        log.warn(
+                "Another peer has seen a newer incarnation of this peer: seen={}; continuing as {}", echo.sent(), time);
     }
 }

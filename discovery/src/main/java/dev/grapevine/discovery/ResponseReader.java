@@ -28,7 +28,7 @@ record ResponseReader(
             ports.reject(
                     received.sender(),
                     "oversized-response",
-                    "more than " + MembershipResponder.MAX_ITEMS + " peers; the rest is left");
+                    "the response lists more than " + MembershipResponder.MAX_ITEMS + " peers; the rest is ignored");
         }
         List<Alive> alive = read(response.getAliveList(), MembershipResponder.MAX_ITEMS, received);
         reconnector.contradicted(

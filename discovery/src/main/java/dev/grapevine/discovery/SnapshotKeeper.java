@@ -48,14 +48,14 @@ final class SnapshotKeeper {
         saved.forEach(this::restore);
         table.onChange(this::changed);
         if (!saved.isEmpty()) {
-            log.info("{} peers remembered from before", saved.size());
+            log.info("Loaded known peers from the previous run: count={}", saved.size());
         }
     }
 
     private void restore(SavedMember saved) {
         Verdict<Alive> alive = read(saved);
         if (!alive.isAccepted()) {
-            log.warn("a remembered peer is not readable: {}", alive.rejection());
+            log.warn("Cannot read a saved peer: {}", alive.rejection());
         } else if (!alive.value().pkiId().equals(own.pkiId()) && table.isNewsOfDead(alive.value())) {
             table.learnDead(alive.value(), saved.internalEndpoint());
         }
@@ -106,7 +106,7 @@ final class SnapshotKeeper {
                             notBefore = ports.scheduler().nanoTime() + PAUSE.toNanos();
                             if (failure != null) {
                                 owed = true;
-                                log.warn("cannot save the table of peers; trying again", failure);
+                                log.warn("Cannot save the known peers; retrying", failure);
                             }
                             if (owed && !stopped) {
                                 arm();

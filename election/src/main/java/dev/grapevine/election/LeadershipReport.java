@@ -28,7 +28,10 @@ final class LeadershipReport {
         }
         leader = now;
         gauge.set(now ? 1 : 0);
-        log.info("{} channel {}", now ? "leading our organisation in" : "no longer leading in", channel);
+        log.info(
+                "{} channel {}",
+                now ? "Became the organisation's leader in" : "No longer the organisation's leader in",
+                channel);
         listener.accept(now);
     }
 

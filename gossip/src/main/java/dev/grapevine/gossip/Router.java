@@ -62,7 +62,10 @@ record Router(
         SignedGossipMessage message = received.message();
         Extensions.Subject subject = Extensions.subject(extension);
         if (!ports.membership().self().isExtended() || received.sender().revision() == 0) {
-            ports.reject(received.sender(), "extension-without-mark", "extensions go between peers that announce them");
+            ports.reject(
+                    received.sender(),
+                    "extension-without-mark",
+                    "extensions are accepted only between peers that announce them");
         } else if (subject == Extensions.Subject.UNKNOWN) {
             ports.drop("unknown-extension");
         } else if (!Extensions.hasLegalTag(message, extension)) {
@@ -75,7 +78,7 @@ record Router(
             ports.reject(
                     received.sender(),
                     "oversized-extension",
-                    extension.getContentCase() + " of " + message.size() + " bytes; at most "
+                    extension.getContentCase() + " has " + message.size() + " bytes, which exceeds the limit of "
                             + Extensions.MAX_CONTROL_BYTES);
         } else if (subject == Extensions.Subject.LIVENESS) {
             discovery.accept(received);

@@ -49,7 +49,7 @@ public final class Verifications {
         workers.submit(check, (passed, fault) -> {
             bytesInFlight -= charge;
             if (fault != null) {
-                LOG.error("a verification failed of itself; what it was about counts as refused", fault);
+                LOG.error("A verification failed unexpectedly, so its input is rejected", fault);
             }
             done.accept(passed != null && passed);
         });

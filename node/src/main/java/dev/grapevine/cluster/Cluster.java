@@ -227,7 +227,7 @@ public final class Cluster implements AutoCloseable {
 
     private record Heard(Message message, Consumer<Verdict<ByteString>> done) {
         void answer(Function<Message, ByteString> answerer) {
-            Verdict<ByteString> answer = Verdict.rejected("failed", "has failed to answer; its log says why");
+            Verdict<ByteString> answer = Verdict.rejected("failed", "failed to respond; see its log");
             try {
                 answer = Verdict.accepted(answerer.apply(message));
             } finally {

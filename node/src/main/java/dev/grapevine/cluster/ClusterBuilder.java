@@ -50,7 +50,7 @@ public final class ClusterBuilder {
                 .map(each -> Endpoint.parse(each)
                         .accepted()
                         .orElseThrow(() -> new IllegalArgumentException(
-                                "'" + each + "' is no address of a seed; it must be like 10.0.0.7:7946")))
+                                "'" + each + "' is not a valid seed address; it must be like 10.0.0.7:7946")))
                 .toList();
         return this;
     }
@@ -64,8 +64,8 @@ public final class ClusterBuilder {
     /** Keeps clusters apart that have certificates of one authority: members with different labels never meet. */
     public ClusterBuilder label(String name) {
         if (!LABEL.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "'" + name + "' is no label; it must consist of letters, digits, dots, hyphens and underscores");
+            throw new IllegalArgumentException("'" + name
+                    + "' is not a valid label; it must consist of letters, digits, dots, hyphens and" + " underscores");
         }
         label = name;
         return this;

@@ -71,7 +71,7 @@ final class Seeds {
                     found.add(new Endpoint(address.getHostAddress(), seed.port()).toString());
                 }
             } catch (UnknownHostException e) {
-                LOG.info("no host is called {} yet", seed.host());
+                LOG.info("Seed host does not resolve yet: {}", seed.host());
             }
         }
         return found;

@@ -89,8 +89,7 @@ public class GossipMember implements AutoCloseable {
     @Override
     public final void close() {
         if (runtime.loop().inLoop()) {
-            throw new IllegalStateException(
-                    "stop() can be called here; close() would wait for the thread it is called on");
+            throw new IllegalStateException("close() would wait for the thread that calls it; call stop() here");
         }
         stop().join();
     }
@@ -185,7 +184,8 @@ public class GossipMember implements AutoCloseable {
      */
     public final void gossip(GossipMessage message) {
         if (message.hasDataMsg()) {
-            throw new IllegalArgumentException("give a block to addBlock, which verifies it before it is spread");
+            throw new IllegalArgumentException(
+                    "pass blocks to addBlock, which verifies them before they are disseminated");
         }
         runtime.run(parts -> parts.member()
                 .gossip()

@@ -52,13 +52,13 @@ final class IdentityRevalidation {
 
     /** Judges every identity again, after trust has changed. */
     void revalidate() {
-        forget(identities.revalidate(), "neither our MSP nor a joined channel accepts it any more");
+        forget(identities.revalidate(), "neither the local MSP nor a joined channel accepts it any more");
         afterwards.run();
     }
 
     private void forget(List<PkiId> removed, String reason) {
         removed.forEach(peer -> scheduler.attempt(() -> {
-            log.info("forgetting the identity of {}: {}", peer, reason);
+            log.info("Purging a peer's identity: peer={} reason={}", peer, reason);
             comm.close(peer, reason);
             discovery.purge(peer);
             gossip.identityRemoved(peer);

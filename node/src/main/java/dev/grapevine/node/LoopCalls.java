@@ -73,7 +73,7 @@ public final class LoopCalls {
     }
 
     public static IllegalStateException stopped() {
-        return new IllegalStateException("this peer is not running; start it first, and wait for it");
+        return new IllegalStateException("this peer is not running; call start() and wait for it to complete");
     }
 
     /**
@@ -84,8 +84,8 @@ public final class LoopCalls {
     public <T> T await(Supplier<T> task) {
         if (loop.inLoop()) {
             throw new IllegalStateException(
-                    "this call waits for the node's loop and was made on it, from a listener; make it on another"
-                            + " thread");
+                    "this call waits for the event loop, but was made on it from a listener; make it on"
+                            + " another thread");
         }
         try {
             return call(task).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
@@ -97,7 +97,7 @@ public final class LoopCalls {
                     ? cause
                     : new IllegalStateException("the node failed", e.getCause());
         } catch (TimeoutException e) {
-            throw new IllegalStateException("the node has stopped or is overloaded: no answer within " + PATIENCE, e);
+            throw new IllegalStateException("the node has stopped or is overloaded: no response within " + PATIENCE, e);
         }
     }
 

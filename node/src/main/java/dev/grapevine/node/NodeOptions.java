@@ -84,8 +84,8 @@ public record NodeOptions(
                 configuration.fileSystemPath());
         if (node.identity().identity().isKnownAsNoPeer()) {
             throw new IllegalArgumentException("peer.mspConfigPath is " + configuration.mspConfigPath()
-                    + ", and the certificate there is not that of a peer; name the peer's own MSP directory. If the"
-                    + " shell is set up for an administrator's commands, use another one, or unset"
+                    + ", whose certificate is not a peer's; set it to the peer's own MSP directory. If this"
+                    + " shell is set up for an administrator's commands, use another shell, or unset"
                     + " CORE_PEER_MSPCONFIGPATH, CORE_PEER_LOCALMSPID and its other CORE_ variables first");
         }
         return node;
@@ -101,8 +101,8 @@ public record NodeOptions(
     public static NodeOptions embedded(Path mspDirectory, MspId mspId, String endpoint, Path storage) {
         if (endpoint.endsWith(":0")) {
             throw new IllegalArgumentException("the endpoint " + endpoint
-                    + " has port 0: a peer tells the others the port at which they reach it before it listens there;"
-                    + " choose one, such as 7051");
+                    + " has port 0, but a peer advertises its port before it listens; choose a fixed port,"
+                    + " such as 7051");
         }
         return of(mspDirectory, mspId, Optional.empty(), endpoint, storage);
     }

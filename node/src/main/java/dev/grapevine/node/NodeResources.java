@@ -165,7 +165,7 @@ public final class NodeResources implements AutoCloseable {
             if (failure instanceof OutOfMemoryError error) {
                 exhausted.complete(error);
             } else {
-                log.error("a fault of this program on thread {}; please report it", thread.getName(), failure);
+                log.error("Internal error on thread {}; please report this bug", thread.getName(), failure);
             }
         }
 

@@ -33,7 +33,7 @@ final class SerialExecutor implements Executor {
                 return;
             }
             if (waiting.size() >= MAX_WAITING) {
-                log.warn("a listener is {} events behind; dropping one", MAX_WAITING);
+                log.warn("Dropping an event for a slow listener: backlog={}", MAX_WAITING);
                 return;
             }
             waiting.add(event);
@@ -45,7 +45,7 @@ final class SerialExecutor implements Executor {
         try {
             executor.execute(this::drain);
         } catch (RejectedExecutionException e) {
-            log.warn("a listener's executor refuses work; its events are dropped");
+            log.warn("Dropping a listener's events, because its executor rejects tasks");
             synchronized (waiting) {
                 waiting.clear();
                 running = false;
@@ -74,7 +74,7 @@ final class SerialExecutor implements Executor {
             try {
                 event.run();
             } catch (RuntimeException e) {
-                log.error("a listener failed", e);
+                log.error("A listener threw an exception", e);
             }
         }
     }

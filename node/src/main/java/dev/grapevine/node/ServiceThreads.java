@@ -129,7 +129,7 @@ final class ServiceThreads extends AbstractExecutorService {
             putBack(turn);
             if (!lacksThreads.getAndSet(true)) {
                 LOG.warn(
-                        "no thread can be made, so calls wait; raise the limit of processes or of memory: {}",
+                        "Cannot create a thread, so calls are waiting; raise the process or memory limit: {}",
                         noThread.toString());
             }
             return false;

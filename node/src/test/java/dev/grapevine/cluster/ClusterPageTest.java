@@ -113,7 +113,7 @@ class ClusterPageTest {
         all.missing().forEach((who, why) -> print(who.name() + " " + why));
 
         assertThat(one.toStringUtf8()).isEqualTo("6");
-        assertThat(printed).containsExactly("web3 has nobody who listens to 'version'");
+        assertThat(printed).containsExactly("web3 has no listener for 'version'");
 
         cluster.data()
                 .events("deploy")

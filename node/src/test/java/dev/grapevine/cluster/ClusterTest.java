@@ -79,8 +79,7 @@ class ClusterTest {
                 .isEqualTo(WORD.concat(WORD));
         Answers answers = first.ask(any -> true, "version", WORD, PATIENCE).join();
         assertThat(answers.given()).containsOnlyKeys(member(first, "web2"));
-        assertThat(answers.missing())
-                .containsExactly(Map.entry(member(first, "db1"), "has nobody who listens to 'version'"));
+        assertThat(answers.missing()).containsExactly(Map.entry(member(first, "db1"), "has no listener for 'version'"));
         assertThat(first.roundTrip(member(first, "db1")).join()).isPositive();
         assertThatThrownBy(() -> first.tell(member(first, "db1"), "", ByteString.copyFrom(new byte[70_000])))
                 .hasMessageContaining("65536 bytes");
@@ -107,7 +106,7 @@ class ClusterTest {
         eventually(() -> assertThat(names(old)).containsExactly("web1"));
         eventually(
                 () -> assertThat(old.ask(any -> true, "", WORD, PATIENCE).join().missing())
-                        .containsValue("does not know us as a member, or not yet"));
+                        .containsValue("does not know this node as a member yet"));
         assertThat(names(strict)).isEmpty();
         assertThat(names(other)).isEmpty();
 

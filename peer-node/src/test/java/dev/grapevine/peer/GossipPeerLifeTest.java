@@ -185,7 +185,7 @@ class GossipPeerLifeTest {
         GossipPeer peer = network.start(options);
         Path inTheWay = Files.createDirectory(options.node().storage().resolve("incarnation.new"));
 
-        assertThat(peer.join(network.genesis).join().rejection().detail()).contains("cannot keep the incarnation");
+        assertThat(peer.join(network.genesis).join().rejection().detail()).contains("cannot save the incarnation");
 
         assertThat(peer.health().join())
                 .extracting(failure -> failure.component())
@@ -218,7 +218,7 @@ class GossipPeerLifeTest {
         GossipPeer first = network.start(network.options(0, address));
         GossipPeer second = GossipPeer.create(network.options(1, address), network.resources(), Meters.NONE);
 
-        assertThatThrownBy(() -> second.start().join()).hasMessageContaining("another program listens");
+        assertThatThrownBy(() -> second.start().join()).hasMessageContaining("another process is already listening");
         second.close();
         first.close();
 
@@ -242,7 +242,7 @@ class GossipPeerLifeTest {
 
         network.submit("a block");
 
-        assertThat(answer.get(20, TimeUnit.SECONDS)).startsWith("stop() can be called here");
+        assertThat(answer.get(20, TimeUnit.SECONDS)).startsWith("close() would wait");
         assertThat(peer.self().join().pkiId()).isEqualTo(peer.pkiId());
     }
 

@@ -66,7 +66,7 @@ public final class BoundedParser {
             FieldDescriptor field = groups == 0 ? known(kind, tag) : null;
             fields += field == null ? UNKNOWN : 1;
             if (fields > limit) {
-                throw new InvalidProtocolBufferException("more fields than any message of its size needs");
+                throw new InvalidProtocolBufferException("the message has too many protobuf fields for its size");
             }
             switch (WireFormat.getTagWireType(tag)) {
                 case WireFormat.WIRETYPE_START_GROUP -> groups++;

@@ -11,9 +11,9 @@ public record ChannelId(String name) implements Comparable<ChannelId> {
     /** @throws IllegalArgumentException if the name is not a legal channel name */
     public ChannelId {
         if (!isLegal(name)) {
-            throw new IllegalArgumentException("illegal channel name '" + name + "': it must start with a lower-case "
-                    + "letter, go on with lower-case letters, digits, '.' and '-', and have at most " + MAX_LENGTH
-                    + " characters");
+            throw new IllegalArgumentException("illegal channel name '" + name
+                    + "': it must start with a lower-case letter, contain only lower-case letters, digits, '.'"
+                    + " and '-', and have at most " + MAX_LENGTH + " characters");
         }
     }
 

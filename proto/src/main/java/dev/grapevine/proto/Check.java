@@ -8,7 +8,7 @@ public final class Check {
 
     public static void positive(String key, Duration value) {
         if (value.isNegative() || value.isZero()) {
-            throw wrong(key, value, "longer than zero");
+            throw wrong(key, value, "greater than zero");
         }
     }
 

@@ -34,11 +34,12 @@ final class MessageSize {
      */
     static void check(ByteString wire, ByteString message) throws InvalidProtocolBufferException {
         if (wire.size() - message.size() > AROUND) {
-            throw new InvalidProtocolBufferException("more than " + AROUND + " bytes around the payload");
+            throw new InvalidProtocolBufferException(
+                    "the envelope has more than " + AROUND + " bytes besides its payload");
         }
         if (message.size() > STATEMENT && message.size() > limit(message)) {
             throw new InvalidProtocolBufferException(
-                    message.size() + " bytes are more than a message of its type needs");
+                    message.size() + " bytes exceed the size limit of this message type");
         }
     }
 

@@ -42,7 +42,7 @@ public final class Printable {
             return "access to " + closed.getFile() + " is denied";
         }
         if (failure instanceof FileAlreadyExistsException taken) {
-            return "there is a file " + taken.getFile() + " already";
+            return "the file " + taken.getFile() + " already exists";
         }
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
@@ -53,11 +53,11 @@ public final class Printable {
      */
     public static String reason(Throwable failure, Path file) {
         if (Files.isDirectory(file)) {
-            return "it is a folder, not a file";
+            return "it is a directory, not a file";
         }
         Path folder = file.toAbsolutePath().getParent();
         return failure instanceof NoSuchFileException && folder != null && !Files.isDirectory(folder)
-                ? "there is no folder " + folder
+                ? "there is no directory " + folder
                 : reason(failure);
     }
 

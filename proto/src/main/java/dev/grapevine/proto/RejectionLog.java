@@ -56,7 +56,7 @@ public final class RejectionLog {
         boolean harmless = why.isHarmless();
         log.atLevel(harmless ? Level.INFO : Level.WARN)
                 .log(
-                        "refused from {}: {}{}",
+                        "Rejected input from {}: {}{}",
                         from,
                         why,
                         silence.suppressed > 0 ? " (and " + silence.suppressed + " more)" : "");

@@ -63,7 +63,7 @@ class OversizedMessageTest {
 
         assertThatThrownBy(() -> SignedGossipMessage.parse(wire))
                 .isInstanceOf(MalformedMessageException.class)
-                .hasMessageContaining("more fields");
+                .hasMessageContaining("too many protobuf fields");
     }
 
     @Test
@@ -72,7 +72,7 @@ class OversizedMessageTest {
 
         assertThatThrownBy(() -> SignedGossipMessage.parse(wire(unknown)))
                 .isInstanceOf(MalformedMessageException.class)
-                .hasMessageContaining("more fields");
+                .hasMessageContaining("too many protobuf fields");
     }
 
     @Test
@@ -99,7 +99,7 @@ class OversizedMessageTest {
         for (GossipMessage other : List.of(alive, digest, members)) {
             assertThatThrownBy(() -> SignedGossipMessage.parse(wire(other.toByteString())))
                     .as("%s", other.getContentCase())
-                    .hasMessageContaining("more than a message of its type needs");
+                    .hasMessageContaining("exceed the size limit of this message type");
         }
     }
 
@@ -124,7 +124,7 @@ class OversizedMessageTest {
                 .build()
                 .toByteString();
 
-        assertThatThrownBy(() -> SignedGossipMessage.parse(signed)).hasMessageContaining("around the payload");
+        assertThatThrownBy(() -> SignedGossipMessage.parse(signed)).hasMessageContaining("besides its payload");
     }
 
     @Test
@@ -142,6 +142,6 @@ class OversizedMessageTest {
                 .isEqualTo(full);
         assertThatThrownBy(() ->
                         BoundedParser.parse(UnsafeByteOperations.unsafeWrap(elements), BlockData.getDefaultInstance()))
-                .hasMessageContaining("more fields");
+                .hasMessageContaining("too many protobuf fields");
     }
 }

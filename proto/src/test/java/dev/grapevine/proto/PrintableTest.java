@@ -33,16 +33,16 @@ class PrintableTest {
     void aFileThatIsMissingOrClosedIsNotOnlyNamed() {
         assertThat(Printable.reason(new NoSuchFileException("core.yaml"))).isEqualTo("there is no file core.yaml");
         assertThat(Printable.reason(new AccessDeniedException("/var/lib"))).isEqualTo("access to /var/lib is denied");
-        assertThat(Printable.reason(new FileAlreadyExistsException("data"))).isEqualTo("there is a file data already");
+        assertThat(Printable.reason(new FileAlreadyExistsException("data"))).isEqualTo("the file data already exists");
     }
 
     @Test
     void aFolderIsNamedWhereItStandsInPlaceOfAFileOrIsMissingAroundIt(@TempDir Path folder) {
         assertThat(Printable.reason(new IOException("Ist ein Verzeichnis"), folder))
-                .isEqualTo("it is a folder, not a file");
+                .isEqualTo("it is a directory, not a file");
         Path file = folder.resolve("missing/new.block");
         assertThat(Printable.reason(new NoSuchFileException(file.toString()), file))
-                .isEqualTo("there is no folder " + folder.resolve("missing"));
+                .isEqualTo("there is no directory " + folder.resolve("missing"));
     }
 
     @Test

@@ -19,7 +19,7 @@ final class ChainChecker {
 
     /** The peer has opened its ledger. */
     void opened(long found) {
-        require(found >= height, peer + " has forgotten blocks: " + found + " of " + height);
+        require(found >= height, peer + " has lost blocks: it has " + found + " of " + height);
         height = found;
     }
 

@@ -65,7 +65,7 @@ class ChainCheckerTest {
     void noticesThatAcknowledgedBlocksAreGoneAfterARestart() {
         assertThatThrownBy(() -> checker.opened(1))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("has forgotten blocks: 1 of 2");
+                .hasMessageContaining("has lost blocks: it has 1 of 2");
     }
 
     @Test

@@ -149,8 +149,7 @@ public final class BlockPipeline implements BlockEntrance {
         long charge = Math.max(block.size(), MIN_CHARGE_BYTES);
         if (programBytes > 0 && programBytes + charge > MAX_PROGRAM_BYTES) {
             done.accept(Verdict.rejected(
-                    "verification-backlog",
-                    "too many blocks are being verified; wait for the answers before the next"));
+                    "verification-backlog", "too many blocks are being verified; wait for earlier calls to complete"));
             return;
         }
         programBytes += charge;

@@ -9,7 +9,7 @@ package dev.grapevine.state;
 record BlockRange(long first, long last) {
     BlockRange {
         if (Long.compareUnsigned(first, last) > 0) {
-            throw new IllegalArgumentException("no range: " + text(first, last));
+            throw new IllegalArgumentException("not a block range: " + text(first, last));
         }
     }
 

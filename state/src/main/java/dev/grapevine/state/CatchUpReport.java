@@ -76,7 +76,7 @@ final class CatchUpReport {
         mark(startedAt);
         measurements = 0;
         progress = new CatchUpProgress(startHeight, end, 0, 0);
-        log.info("channel {} is {} blocks behind and catches up", context.channel(), progress.left());
+        log.info("Catching up: channel={} blocksBehind={}", context.channel(), progress.left());
         publish();
     }
 
@@ -105,7 +105,7 @@ final class CatchUpReport {
         measurements++;
         publish();
         if (measurements % LOGGED == 0) {
-            log.info("channel {} catches up: {}", context.channel(), progress);
+            log.info("Catch-up progress: channel={} {}", context.channel(), progress);
         }
     }
 
@@ -120,7 +120,7 @@ final class CatchUpReport {
         double seconds = Math.max(1, now - startedAt) / 1e9;
         long blocks = height.getAsLong() - startHeight;
         log.info(
-                "channel {} has caught up at height {}: {} blocks in {} s, {} blocks/s, {} MB/s",
+                "Caught up: channel={} height={}, {} blocks in {} s, {} blocks/s, {} MB/s",
                 context.channel(),
                 height.getAsLong(),
                 blocks,

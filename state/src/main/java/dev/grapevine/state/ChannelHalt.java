@@ -42,7 +42,7 @@ final class ChannelHalt {
     /** Notes an obstacle that may pass, such as a failing disk. */
     void meanwhile(String why) {
         if (obstacle == null) {
-            log.error("channel {} stands still, and tries again: {}", channel, why);
+            log.error("Channel is stalled and will retry: channel={} reason={}", channel, why);
         }
         obstacle = why;
     }
@@ -50,7 +50,7 @@ final class ChannelHalt {
     /** Notes that the obstacle has passed. */
     void over() {
         if (obstacle != null) {
-            log.info("channel {} goes on", channel);
+            log.info("Channel has resumed: channel={}", channel);
             obstacle = null;
         }
     }
@@ -59,7 +59,7 @@ final class ChannelHalt {
     void because(String why) {
         if (reason == null) {
             reason = why;
-            log.error("channel {} is halted and commits nothing more until this peer is restarted: {}", channel, why);
+            log.error("Channel is halted until this peer is restarted: channel={} reason={}", channel, why);
             onHalt.run();
         }
     }

@@ -98,11 +98,10 @@ final class CommitPipeline {
             } else if (Long.compareUnsigned(block.verifiedUnder(), gate.inForce()) < 0) {
                 verifyAgain(block);
             } else if (!block.previousHash().equals(tip)) {
-                halt.because(
-                        "block " + block + " is signed by the orderers but does not continue our chain: its previous"
-                                + " hash is not that of our last block. Compare this chain with those of"
-                                + " other peers: if it differs, fetch it anew; if not, the ordering service"
-                                + " has forked");
+                halt.because("block " + block
+                        + " is signed by the orderers but does not continue this peer's chain: its previous hash"
+                        + " differs from the hash of the last block. Compare this ledger with other peers': if it"
+                        + " differs, fetch it again; if not, the ordering service has forked");
             } else if (!block.isConfig()) {
                 append(block);
             } else if (inFlight.isEmpty()) {
@@ -153,8 +152,9 @@ final class CommitPipeline {
     private void applied(VerifiedBlock config, Optional<Rejection> rejection) {
         waiting = false;
         if (rejection.isPresent()) {
-            halt.because("configuration block " + config + " is signed by the orderers but unacceptable, ask the "
-                    + "channel's administrators: " + rejection.get());
+            halt.because("configuration block " + config
+                    + " is signed by the orderers but cannot be applied; contact the channel's administrators: "
+                    + rejection.get());
         } else {
             advance();
         }

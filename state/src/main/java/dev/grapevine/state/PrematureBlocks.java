@@ -40,7 +40,7 @@ final class PrematureBlocks {
             // configuration in force.
             long latest = named == inForce + 1 ? number - 1 : named;
             return Long.compareUnsigned(latest, height) < 0
-                    ? Optional.of(new Rejection("false-last-config", text + ", which is none"))
+                    ? Optional.of(new Rejection("false-last-config", text + ", which is not a configuration block"))
                     : Optional.empty();
         }
 

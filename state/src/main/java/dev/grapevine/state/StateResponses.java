@@ -110,7 +110,8 @@ final class StateResponses {
             if (number != first + index || !asked.contains(number)) {
                 return Verdict.rejected(
                         "state-response-out-of-range",
-                        "asked for " + asked + ", element " + index + " claims block " + Long.toUnsignedString(number));
+                        "blocks " + asked + " were requested, but element " + index + " of the response is block "
+                                + Long.toUnsignedString(number));
             }
         }
         return Verdict.accepted(new BlockRange(first, first + payloads.size() - 1));

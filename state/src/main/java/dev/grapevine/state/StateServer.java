@@ -66,7 +66,7 @@ final class StateServer {
                     "bad-state-request",
                     "a range must be in order and span at most " + Math.max(config.batchSize() + 1, LONG_RANGE));
         } else if (!queue.add(peer, new Waiting(peer, nonce, request, respond))) {
-            reject(peer, "state-requests-full", config.channelSize() + " requests wait already");
+            reject(peer, "state-requests-full", config.channelSize() + " state requests are already queued");
         }
     }
 
@@ -99,7 +99,11 @@ final class StateServer {
 
     private void finish(Waiting asked, @Nullable List<ByteString> blocks, @Nullable Throwable failure, Runnable done) {
         if (failure != null || blocks == null) {
-            log.warn("channel {}: blocks asked for by {} cannot be read", context.channel(), asked.peer(), failure);
+            log.warn(
+                    "Cannot read blocks for a state request: channel={} peer={}",
+                    context.channel(),
+                    asked.peer(),
+                    failure);
             done.run();
             return;
         }

@@ -107,7 +107,7 @@ public final class StateTransfer {
     public void handle(PkiId sender, SignedGossipMessage message, Consumer<SignedGossipMessage> respond) {
         GossipMessage content = message.message();
         if (!content.getChannel().equals(context.channel().bytes())) {
-            reject(sender, "wrong-channel", "a state message of another channel");
+            reject(sender, "wrong-channel", "the state message belongs to another channel");
             return;
         }
         switch (content.getContentCase()) {
@@ -120,7 +120,7 @@ public final class StateTransfer {
     private void handleResponse(PkiId sender, GossipMessage content) {
         List<Payload> payloads = content.getStateResponse().getPayloadsList();
         if (!responses.handle(sender, content.getNonce(), payloads)) {
-            reject(sender, "unsolicited-state-response", "no request of this nonce is open with this peer");
+            reject(sender, "unsolicited-state-response", "no request with this nonce was sent to that peer");
         }
     }
 

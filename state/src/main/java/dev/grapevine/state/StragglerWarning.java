@@ -35,8 +35,8 @@ final class StragglerWarning {
         boolean straggler = isStraggler(number, height);
         if (straggler && !warned) {
             log.warn(
-                    "channel {} is at height {} but receives block {}: this peer is catching up by gap repair alone; "
-                            + "set peer.gossip.state.enabled=true to add the periodic round",
+                    "Far behind while periodic state transfer is disabled: channel={} height={}"
+                            + " receivedBlock={}. Set peer.gossip.state.enabled=true",
                     channel,
                     Long.toUnsignedString(height),
                     Long.toUnsignedString(number));

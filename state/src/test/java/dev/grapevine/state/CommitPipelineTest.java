@@ -122,7 +122,7 @@ class CommitPipelineTest {
         settle();
 
         assertThat(peer.height()).isEqualTo(1);
-        assertThat(peer.pipeline.haltReason().orElseThrow()).contains("does not continue our chain");
+        assertThat(peer.pipeline.haltReason().orElseThrow()).contains("does not continue this peer's chain");
         assertThat(peer.numbers.value("gossip_state_blocks_refused", "halted")).isZero();
         Peer asker = network.peer("asker", 1);
         peer.receive(asker, Fetch.request(Chain.CHANNEL, 9, new BlockRange(0, 0)));

@@ -78,7 +78,7 @@ class LeaseCommandTest {
         assertThat(refused.err()).contains("web1 has it, with token ");
         assertThat(vote(second, "show", "--json").json().path("holder").asText())
                 .isEqualTo("web1");
-        assertThat(run(second, "release").err()).contains("this node does not have the lease 'report'");
+        assertThat(run(second, "release").err()).contains("this node does not hold the lease 'report'");
 
         assertThat(run(first, "release").exitCode()).isZero();
         assertThat(vote(second, "show").err()).contains("nobody has the lease 'report'");
@@ -141,8 +141,8 @@ class LeaseCommandTest {
     void itSaysWhatIsMissing() {
         assertThat(run(first, "take").exitCode()).isEqualTo(2);
         assertThat(run(first, "take").err()).contains("give --voters (or GRAPEVINE_VOTERS)");
-        assertThat(run(first, "take", "--voters", "web7,web8,web9").err()).contains("only 0 of the 3 voters answer");
-        assertThat(vote(first, "take", "--duration", "0").err()).contains("lasts from a second to an hour");
+        assertThat(run(first, "take", "--voters", "web7,web8,web9").err()).contains("only 0 of the 3 voters responded");
+        assertThat(vote(first, "take", "--duration", "0").err()).contains("a duration from one second to one hour");
         assertThat(vote(first, "hold", "--", "no-such-command").err()).contains("cannot run no-such-command");
         assertThat(vote(first, "show").exitCode()).isEqualTo(1);
     }

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 
 /** Reads from one peer's log how long it suspected peers that were running, and how often it gave one up. */
 final class SuspicionLog {
-    private static final Pattern LINE = Pattern.compile(
-            "(\\S+) (\\S+) (?:INFO|DEBUG) .* - peer ([0-9a-f]{8})(?: \\(\\S+\\))? (is suspected|has refuted|is"
-                    + " gone).*");
+    private static final Pattern LINE =
+            Pattern.compile("(\\S+) (\\S+) (?:INFO|DEBUG) .* - Peer (is suspected|refuted a suspicion|is offline):"
+                    + " peer=([0-9a-f]{8}).*");
 
     private final Map<String, List<Run>> runs;
     private final Stalls stalls;
@@ -42,12 +42,12 @@ final class SuspicionLog {
             Matcher event = LINE.matcher(line);
             if (event.matches()) {
                 Instant time = Instant.parse(event.group(1) + "T" + event.group(2) + "Z");
-                String peer = event.group(3);
+                String peer = event.group(4);
                 Instant since = suspected.remove(peer);
-                if (event.group(4).equals("is suspected")) {
+                if (event.group(3).equals("is suspected")) {
                     suspected.put(peer, time);
                 } else if (ran(peer, since == null ? time : since, time)) {
-                    take(since == null ? time : since, time, event.group(4).equals("is gone"));
+                    take(since == null ? time : since, time, event.group(3).equals("is offline"));
                 }
             }
         }

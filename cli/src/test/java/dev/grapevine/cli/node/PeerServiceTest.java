@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A peer whose certificates are renewed while it runs, behind a symbolic link as in containers, as {@code grapevine doctor} sees it. */
 class PeerServiceTest {
-    private static final String FORMER = "still runs with its former enrolment certificate";
+    private static final String FORMER = "still uses its previous enrollment certificate";
 
     @TempDir
     private Path folder;
@@ -85,7 +85,7 @@ class PeerServiceTest {
 
     private CommandRun doctor() {
         CommandRun run = CommandRun.of("doctor", "--config", file.toString());
-        assertThat(run.out()).contains("this peer runs and listens at");
+        assertThat(run.out()).contains("this peer is running and listening at");
         return run;
     }
 
@@ -155,6 +155,6 @@ class PeerServiceTest {
 
         service.renew();
 
-        assertThat(doctor().out()).contains(FORMER).contains("has expired");
+        assertThat(doctor().out()).contains(FORMER).contains("expired at");
     }
 }

@@ -44,7 +44,7 @@ final class ClientTrust extends EngineTrust {
             bytes += certificate.getEncoded().length;
         }
         if (bytes > MAX_BYTES) {
-            throw new CertificateException("certificates of " + bytes + " bytes; at most " + MAX_BYTES + " are read");
+            throw new CertificateException("the certificate chain has " + bytes + " bytes; the limit is " + MAX_BYTES);
         }
     }
 }

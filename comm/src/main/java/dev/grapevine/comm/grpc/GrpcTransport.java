@@ -79,8 +79,8 @@ public final class GrpcTransport implements Transport {
 
     /** A transport that anybody on the way can read, change and replay. For development. */
     public static GrpcTransport withoutTls(CommConfig config, NettyThreads threads, Scheduler scheduler) {
-        LOG.warn("TLS is off: everybody on the network can read and forge what this peer gossips. "
-                + "Set peer.tls.enabled=true");
+        LOG.warn("TLS is off: anyone on the network can read and forge this peer's gossip. Set"
+                + " peer.tls.enabled=true");
         return new GrpcTransport(config, threads, scheduler, null);
     }
 

@@ -85,7 +85,7 @@ final class HostResolver extends NameResolver {
                             : List.of(new EquivalentAddressGroup(proxied)));
         } catch (UnknownHostException e) {
             return StatusOr.fromStatus(Status.UNAVAILABLE
-                    .withDescription("no host is called " + endpoint.host())
+                    .withDescription("unknown host " + endpoint.host())
                     .withCause(e));
         } catch (IOException | RuntimeException e) {
             return StatusOr.fromStatus(Status.UNAVAILABLE

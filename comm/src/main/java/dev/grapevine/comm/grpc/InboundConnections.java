@@ -81,7 +81,8 @@ final class InboundConnections {
                 .filter(connection -> connection.isOverdue(patience))
                 .forEach(connection -> refuse(
                         connection,
-                        new Rejection("request-timeout", "a call neither brought its request nor took its answer")));
+                        new Rejection(
+                                "request-timeout", "a call neither sent its request nor read its response in time")));
     }
 
     /** Notes that a connection holds so many bytes more, and has so many calls more that are served. */
@@ -108,7 +109,8 @@ final class InboundConnections {
                     InboundConnection::held,
                     new Rejection(
                             "too-much-unfinished",
-                            "it held most of " + limits.bytes() + " bytes of requests that are not complete"));
+                            "it was the largest consumer of the " + limits.bytes()
+                                    + " bytes allowed for incomplete requests"));
         }
         return all.size() > limits.connections()
                         && all.stream()
@@ -119,7 +121,8 @@ final class InboundConnections {
                         InboundConnection::idleness,
                         new Rejection(
                                 "too-many-connections",
-                                "it was silent for longest, of " + limits.connections() + " idle connections"))
+                                "it had been idle longest when the limit of " + limits.connections()
+                                        + " idle connections was reached"))
                 : Optional.empty();
     }
 

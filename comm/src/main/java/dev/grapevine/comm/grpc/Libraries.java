@@ -58,9 +58,9 @@ public final class Libraries {
         } catch (LinkageError e) {
             String found = Stream.of(parts).map(Libraries::jar).collect(Collectors.joining(", "));
             throw new IllegalStateException(
-                    "this program has " + found + ", and Grapevine needs " + least
-                            + " or newer, with all its parts in one version; import grapevine-bom into the program's"
-                            + " dependencyManagement, or set the version there",
+                    "this application has " + found + ", but Grapevine needs " + least
+                            + " or newer, with all its artifacts in one version; import grapevine-bom in the"
+                            + " application's dependencyManagement, or set the version there",
                     e);
         }
     }

@@ -28,7 +28,7 @@ public record NettyThreads(EventLoopGroup group, Class<? extends Channel> client
      * @param threads at least 1; one serves dozens of peers
      */
     public static NettyThreads create(int threads) {
-        return create(threads, (thread, failure) -> LOG.error("network thread {} failed", thread.getName(), failure));
+        return create(threads, (thread, failure) -> LOG.error("Network thread failed: {}", thread.getName(), failure));
     }
 
     /**
@@ -60,7 +60,7 @@ public record NettyThreads(EventLoopGroup group, Class<? extends Channel> client
     public void close() {
         if (!group.shutdownGracefully(0, 1, TimeUnit.SECONDS)
                 .awaitUninterruptibly(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-            LOG.warn("the network threads have not ended within {} s", PATIENCE_SECONDS);
+            LOG.warn("Network threads did not stop within {} s", PATIENCE_SECONDS);
         }
     }
 }

@@ -90,7 +90,7 @@ final class TlsContexts {
             forgetSessions(context);
             return context;
         } catch (SSLException e) {
-            throw new IllegalArgumentException("TLS certificate and key do not make a TLS context: " + e, e);
+            throw new IllegalArgumentException("cannot create a TLS context from the certificate and key: " + e, e);
         }
     }
 

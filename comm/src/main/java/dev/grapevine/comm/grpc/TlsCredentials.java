@@ -57,18 +57,18 @@ public record TlsCredentials(List<X509Certificate> chain, PrivateKey key) {
                 .filter(certificate -> key.belongsTo(certificate.getPublicKey()))
                 .findFirst();
         if (owner.isEmpty()) {
-            throw new IllegalArgumentException("the private key in " + keyText.name() + " is not that of "
+            throw new IllegalArgumentException("the private key in " + keyText.name() + " does not match "
                     + leaf.getSubjectX500Principal() + ", the first certificate in " + certificates.name());
         }
         if (!owner.get().equals(leaf)) {
             throw new IllegalArgumentException(
-                    certificates.name() + " has its certificates in the wrong order: that of the key, "
-                            + owner.get().getSubjectX500Principal() + ", must be the first");
+                    certificates.name() + " has its certificates in the wrong order: the one that matches the key, "
+                            + owner.get().getSubjectX500Principal() + ", must be first");
         }
         if (TlsKeyKind.of(leaf.getPublicKey()) == TlsKeyKind.UNKNOWN) {
-            throw new IllegalArgumentException("the key of " + leaf.getSubjectX500Principal() + " in "
-                    + certificates.name() + " is of a kind that TLS peers refuse; use one for ECDSA on P-256, P-384 or"
-                    + " P-521, Ed25519 or RSA");
+            throw new IllegalArgumentException(
+                    "the key of " + leaf.getSubjectX500Principal() + " in " + certificates.name()
+                            + " has a type that TLS peers refuse; use ECDSA on P-256, P-384 or P-521, Ed25519 or RSA");
         }
         return new TlsCredentials(chain, key.key());
     }

@@ -39,7 +39,7 @@ public record TlsTrust(List<X509Certificate> servers, List<X509Certificate> clie
      */
     public static TlsTrust ofPem(List<ByteString> roots) {
         List<X509Certificate> all = new ArrayList<>();
-        roots.forEach(pem -> all.addAll(new PemText("a TLS authority", pem).certificates()));
+        roots.forEach(pem -> all.addAll(new PemText("a TLS CA", pem).certificates()));
         return new TlsTrust(all, all);
     }
 

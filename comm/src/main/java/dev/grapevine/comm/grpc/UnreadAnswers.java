@@ -32,7 +32,9 @@ final class UnreadAnswers {
         }
         for (Optional<InboundCall> greedy = excess(); greedy.isPresent(); greedy = excess()) {
             greedy.get()
-                    .refuse(new Rejection("unread-answer", "it left most of " + limit + " bytes of answers unread"));
+                    .refuse(new Rejection(
+                            "unread-answer",
+                            "it was the largest consumer of the " + limit + " bytes allowed for unread responses"));
         }
     }
 
@@ -65,6 +67,7 @@ final class UnreadAnswers {
                     .toList();
             overdue.forEach(this::remove);
         }
-        overdue.forEach(request -> request.refuse(new Rejection("unread-answer", "it has read nothing for too long")));
+        overdue.forEach(
+                request -> request.refuse(new Rejection("unread-answer", "it has not read a response for too long")));
     }
 }

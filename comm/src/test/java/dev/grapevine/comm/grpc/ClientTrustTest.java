@@ -16,7 +16,7 @@ class ClientTrustTest {
     void readsNoMoreOfAStrangersCertificatesThanHonestOnesHave() throws Exception {
         check(1);
 
-        assertThatThrownBy(() -> check(ClientTrust.MAX_BYTES / 100)).hasMessageContaining("at most");
+        assertThatThrownBy(() -> check(ClientTrust.MAX_BYTES / 100)).hasMessageContaining("the limit is");
     }
 
     private void check(int certificates) throws Exception {

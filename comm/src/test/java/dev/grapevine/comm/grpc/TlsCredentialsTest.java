@@ -28,7 +28,7 @@ class TlsCredentialsTest {
 
         assertThatThrownBy(() -> TlsCredentials.ofPem(certificate, other))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the private key in the key's text is not that of CN=peer, the first certificate in the"
+                .hasMessage("the private key in the key's text does not match CN=peer, the first certificate in the"
                         + " certificate's text");
     }
 

@@ -41,17 +41,18 @@ class TlsFilesTest {
             delimiter = '|',
             value = {
                 "bom                 | crt begins with a byte order mark; save it as plain text without one",
-                "brainpoolP256r1     | crt is of a kind that TLS peers refuse; use one for ECDSA on P-256",
-                "cat-without-newline | crt has something before -----BEGIN in line 13; that must begin the line",
-                "chain-wrong-order   | crt has its certificates in the wrong order: that of the key, CN=ec",
+                "brainpoolP256r1     | crt has a type that TLS peers refuse; use ECDSA on P-256",
+                "cat-without-newline | crt has text before -----BEGIN in line 13; the marker must start" + " the line",
+                "chain-wrong-order   | crt has its certificates in the wrong order: the one that matches"
+                        + " the key, CN=ec",
                 "der                 | crt is in DER, not in PEM; convert it with: openssl x509",
                 "empty               | crt is empty",
                 "encrypted-pkcs8     | key holds an encrypted private key; decrypt it with: openssl pkey",
                 "encrypted-sec1      | key holds an encrypted private key; decrypt it with: openssl pkey",
-                "indented-lines      | crt has something before -----BEGIN in line 1; that must begin the line",
-                "rsa-pss             | key holds a private key that is damaged or of an unknown kind; use one for"
-                        + " ECDSA",
-                "secp256k1           | crt is of a kind that TLS peers refuse; use one for ECDSA on P-256",
+                "indented-lines      | crt has text before -----BEGIN in line 1; the marker must start" + " the line",
+                "rsa-pss             | key holds a private key that is damaged or of an unsupported"
+                        + " type; use ECDSA",
+                "secp256k1           | crt has a type that TLS peers refuse; use ECDSA on P-256",
                 "trusted-certificate | crt holds a TRUSTED CERTIFICATE, which only OpenSSL reads; convert it with:"
                         + " openssl"
             })

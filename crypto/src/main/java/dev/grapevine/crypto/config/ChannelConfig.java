@@ -79,7 +79,8 @@ public record ChannelConfig(
         return ConfigBlock.read(block).then(found -> {
             if (!found.channel().equals(channel)) {
                 return Verdict.rejected(
-                        "wrong-channel", "a configuration of " + found.channel() + ", not of " + channel);
+                        "wrong-channel",
+                        "the configuration belongs to channel " + found.channel() + ", not to " + channel);
             }
             return next(found.envelope());
         });
@@ -130,7 +131,8 @@ public record ChannelConfig(
         static Verdict<ConfigBlock> read(Block block) {
             if (block.getData().getDataCount() != 1) {
                 return Verdict.rejected(
-                        "not-a-config-block", "it holds " + block.getData().getDataCount() + " transactions, not one");
+                        "not-a-config-block",
+                        "the block holds " + block.getData().getDataCount() + " transactions instead of one");
             }
             try {
                 Payload payload = Payload.parseFrom(

@@ -96,7 +96,8 @@ final class ConfigElements {
             throws RefusedException {
         ConfigElement element = elements.get(key);
         if (element == null) {
-            throw new RefusedException("missing-config-element", "a group names " + key + ", which is not there");
+            throw new RefusedException(
+                    "missing-config-element", "a configuration group names " + key + ", which does not exist");
         }
         return type.cast(element.message());
     }

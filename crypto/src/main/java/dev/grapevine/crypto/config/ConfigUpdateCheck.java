@@ -41,11 +41,11 @@ record ConfigUpdateCheck(ChannelConfig current) {
                 sequence == current.sequence() + 1,
                 "wrong-config-sequence",
                 Long.toUnsignedString(sequence) + " cannot follow " + Long.toUnsignedString(current.sequence()));
-        require(proposed.hasLastUpdate(), "no-config-update", "the configuration does not say which update made it");
+        require(proposed.hasLastUpdate(), "no-config-update", "the configuration has no last_update");
         require(
                 result(proposed.getLastUpdate()).equals(proposed.getConfig().getChannelGroup()),
                 "config-not-from-update",
-                "applying the update does not give the configuration that came with it");
+                "applying the update does not produce the configuration in the block");
     }
 
     /** Applies an update, if it is authorised, to the current configuration. */
@@ -56,7 +56,7 @@ record ConfigUpdateCheck(ChannelConfig current) {
             require(
                     update.getChannelId().equals(current.channel().name()),
                     "wrong-channel",
-                    "an update of '" + update.getChannelId() + "', not of " + current.channel());
+                    "the update is for channel '" + update.getChannelId() + "', not for " + current.channel());
             return apply(update, current.signatures(signatures(signed)));
         } catch (InvalidProtocolBufferException e) {
             throw new RefusedException("malformed-config-update", String.valueOf(e.getMessage()));
@@ -120,7 +120,7 @@ record ConfigUpdateCheck(ChannelConfig current) {
                     "stale-config-update",
                     "the update was made for version "
                             + Long.toUnsignedString(entry.getValue().version()) + " of " + entry.getKey()
-                            + ", which is not in force");
+                            + ", which is not the current version");
         }
     }
 
@@ -143,7 +143,7 @@ record ConfigUpdateCheck(ChannelConfig current) {
             if (why.isPresent()) {
                 throw new RefusedException(
                         "unauthorised-config-update",
-                        key + " may change only as " + existing.modPolicy() + " agrees: "
+                        key + " can be changed only if its mod_policy " + existing.modPolicy() + " is satisfied: "
                                 + why.get().detail());
             }
         }

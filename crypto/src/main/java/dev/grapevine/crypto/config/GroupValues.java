@@ -18,9 +18,7 @@ final class GroupValues {
         this.group = group;
         for (String key : group.getValuesMap().keySet()) {
             RefusedException.require(
-                    known.contains(key),
-                    "unknown-config-value",
-                    path + " holds a value '" + key + "', which is unknown");
+                    known.contains(key), "unknown-config-value", path + " holds the unknown value '" + key + "'");
         }
     }
 

@@ -88,7 +88,7 @@ public final class CertificateAuthority {
         for (Pem certificate : blocks.stream()
                 .filter(block -> block.type().equals("CERTIFICATE"))
                 .toList()) {
-            PublicKey wanted = new PemText("an authority's file", encoded(certificate))
+            PublicKey wanted = new PemText("a CA file", encoded(certificate))
                     .certificates()
                     .get(0)
                     .getPublicKey();

@@ -38,10 +38,11 @@ public record ChannelProfile(
         orderers = List.copyOf(orderers);
         if (application.isEmpty() || orderers.isEmpty()) {
             throw new IllegalArgumentException(
-                    "a channel needs an application organisation and an orderer organisation at least");
+                    "a channel needs at least one application organisation and one orderer organisation");
         }
         if (batch.timeout().toMillis() <= 0) {
-            throw new IllegalArgumentException("batch timeout " + batch.timeout() + " must be a millisecond at least");
+            throw new IllegalArgumentException(
+                    "batch timeout " + batch.timeout() + " must be at least one millisecond");
         }
         List<String> names = Stream.concat(application.stream(), orderers.stream())
                 .map(Organisation::name)

@@ -130,8 +130,8 @@ public final class CryptoConfig {
         return VARIABLE.matcher(template).replaceAll(match -> {
             String value = values.get(match.group(1));
             if (value == null) {
-                throw new IllegalArgumentException("the name template '" + template + "' asks for ." + match.group(1)
-                        + "; it can have " + new TreeSet<>(values.keySet()));
+                throw new IllegalArgumentException("the name template '" + template + "' uses the unknown field ."
+                        + match.group(1) + "; the available fields are " + new TreeSet<>(values.keySet()));
             }
             return Matcher.quoteReplacement(value);
         });

@@ -51,9 +51,9 @@ public record NodeSpec(String commonName, List<String> alternativeNames) {
      */
     static void demandName(String name) {
         if (!OF_ONE.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "'" + name + "' is no name of a host or domain; it must consist of letters,"
-                            + " digits, dots, hyphens and underscores, such as peer0.org1.example.com");
+            throw new IllegalArgumentException("'" + name
+                    + "' is not a valid host or domain name; it must consist of letters, digits, dots, hyphens"
+                    + " and underscores, such as peer0.org1.example.com");
         }
     }
 
@@ -65,8 +65,8 @@ public record NodeSpec(String commonName, List<String> alternativeNames) {
     private static void demandAlternative(String name) {
         if (!IN_A_CERTIFICATE.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "'" + name + "' cannot be in a certificate; host names are written without blanks"
-                            + " and in ASCII, others in their xn-- form");
+                    "'" + name + "' cannot be in a certificate; a host name must be ASCII without spaces, so write"
+                            + " international names in their xn-- form");
         }
     }
 }

@@ -44,7 +44,7 @@ record YamlNode(Map<String, Object> values, String path) {
             if (known.stream().noneMatch((place + key)::equalsIgnoreCase)) {
                 ProbableKey.of(place + key, known).ifPresent(meant -> {
                     throw new IllegalArgumentException(
-                            path + "." + key + " is no key there; " + meant + " was probably meant");
+                            path + "." + key + " is not a known key; " + meant + " was probably meant");
                 });
             }
         }

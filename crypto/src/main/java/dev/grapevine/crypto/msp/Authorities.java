@@ -133,7 +133,8 @@ final class Authorities {
         }
         List<Certificate> chain = chains.onlyChain(certificate);
         if (chain.size() == 1) {
-            throw new RefusedException("no-authority", certificate + " is trusted as a root, but is no CA certificate");
+            throw new RefusedException(
+                    "no-authority", certificate + " is trusted as a root, but is not a CA certificate");
         }
         return certificate.withLowS(chain.get(1));
     }
@@ -184,7 +185,8 @@ final class Authorities {
             return certifiers(List.of(authority));
         }
         if (!intermediates.contains(authority)) {
-            throw new RefusedException("unknown-certifier", authority + " is no root or intermediate of this MSP");
+            throw new RefusedException(
+                    "unknown-certifier", authority + " is neither a root CA nor an intermediate CA of this MSP");
         }
         List<Certificate> chain = chains.onlyChain(authority);
         demandLeafAuthority(authority);

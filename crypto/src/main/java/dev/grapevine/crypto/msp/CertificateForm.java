@@ -40,7 +40,7 @@ record CertificateForm(ByteString signed, ByteString plain) {
     static CertificateForm of(ByteString der) throws RefusedException {
         DerCursor all = new DerCursor(der);
         DerCursor certificate = all.enter(SEQUENCE);
-        demand(all.isAtEnd(), "something follows the certificate");
+        demand(all.isAtEnd(), "the certificate has trailing data");
         ByteString signed = certificate.element(SEQUENCE);
         ByteString algorithm = certificate.content(SEQUENCE);
         ByteString content = content(new DerCursor(signed).enter(SEQUENCE), algorithm);
@@ -84,7 +84,7 @@ record CertificateForm(ByteString signed, ByteString plain) {
         ByteString number = in.integer();
         demand(
                 in.isAtEnd() && number.size() == 1 && number.byteAt(0) >= 0 && number.byteAt(0) < 3,
-                "its version is none");
+                "its version is invalid");
         return number.byteAt(0) + 1;
     }
 
@@ -108,7 +108,7 @@ record CertificateForm(ByteString signed, ByteString plain) {
                 DerCursor attribute = set.enter(SEQUENCE);
                 ByteString type = DerCursor.value(DerCursor.OBJECT_IDENTIFIER, attribute.identifier());
                 ByteString text = attribute.element();
-                demand(NameStrings.isReadable(text), "a name in it holds a malformed text");
+                demand(NameStrings.isReadable(text), "one of its names has a malformed string");
                 attributes = attributes.concat(DerCursor.value(SEQUENCE, type.concat(text)));
             }
             parts = parts.concat(DerCursor.value(SET, attributes));
@@ -188,7 +188,7 @@ record CertificateForm(ByteString signed, ByteString plain) {
                                 ByteString.copyFromUtf8(time.withOffsetSameInstant(ZoneOffset.UTC)
                                         .format(FORMAT)));
             } catch (DateTimeException e) {
-                throw new RefusedException("malformed-certificate", "a time is none: " + text);
+                throw new RefusedException("malformed-certificate", "a time is invalid: " + text);
             }
         }
 

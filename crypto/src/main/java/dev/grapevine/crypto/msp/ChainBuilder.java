@@ -75,10 +75,9 @@ final class ChainBuilder {
         boolean inOrder = one.get(fork).notBefore().isBefore(other.get(fork).notBefore());
         Certificate older = (inOrder ? one : other).get(fork);
         Certificate newer = (inOrder ? other : one).get(fork);
-        return one.get(0) + " has two chains, over " + older + " and over " + newer + ", and an MSP may give it only"
-                + " one; take the certificate of the latter out of the MSP (cacerts or intermediatecerts) until the former"
-                + " expires at "
-                + older.notAfter();
+        return one.get(0) + " has two chains, through " + older + " and through " + newer
+                + ", and an MSP allows only one; remove the second CA certificate from the MSP (cacerts or"
+                + " intermediatecerts) until the first expires at " + older.notAfter();
     }
 
     private static boolean permitsUse(List<Certificate> chain) {
@@ -151,14 +150,15 @@ final class ChainBuilder {
                 throw new RefusedException(
                         "outside-validity",
                         certificate + " is valid from " + certificate.notBefore() + " to " + certificate.notAfter()
-                                + ", the chain is judged at " + at);
+                                + ", but the chain is validated as of " + at);
             }
             NameRestrictions.demandAllowed(certificate, below);
             if (place == Place.INTERMEDIATE && !certificate.isCa()) {
                 throw new RefusedException("no-authority", certificate + " is not a certificate authority");
             }
             if (below.size() - 1 > certificate.extensions().pathLength()) {
-                throw new RefusedException("path-too-long", certificate + " does not allow so long a chain");
+                throw new RefusedException(
+                        "path-too-long", certificate + " has a path length constraint that the chain exceeds");
             }
         }
     }

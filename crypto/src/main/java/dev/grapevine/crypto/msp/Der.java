@@ -17,7 +17,7 @@ final class Der {
         try {
             ASN1Primitive value = ASN1Primitive.fromByteArray(der.toByteArray());
             if (value == null || !encode(value).equals(der)) {
-                throw new RefusedException("malformed-certificate", "not in the distinguished encoding");
+                throw new RefusedException("malformed-certificate", "not in canonical DER encoding");
             }
             return value;
         } catch (IOException | RuntimeException e) {

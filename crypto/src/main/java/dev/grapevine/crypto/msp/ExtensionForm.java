@@ -85,7 +85,7 @@ final class ExtensionForm {
         }
         if (in.isAt(INTEGER)) {
             ByteString length = in.integer();
-            demand(length.byteAt(0) >= 0 && length.size() <= Long.BYTES, "the length of a path makes no sense");
+            demand(length.byteAt(0) >= 0 && length.size() <= Long.BYTES, "the path length constraint is invalid");
         }
     }
 
@@ -112,7 +112,7 @@ final class ExtensionForm {
                 size += constraints.content(tag).size();
             }
         }
-        demand(in.isAtEnd() && constraints.isAtEnd() && size > 0, "constraints of names are malformed");
+        demand(in.isAtEnd() && constraints.isAtEnd() && size > 0, "the name constraints are malformed");
     }
 
     private static void checkRevocationPoints(DerCursor in) throws RefusedException {

@@ -28,7 +28,7 @@ enum IdentifierHash {
                 return hash;
             }
         }
-        throw new RefusedException("unknown-hash", "identity_identifier_hash_function '" + name + "' is none we know");
+        throw new RefusedException("unknown-hash", "identity_identifier_hash_function '" + name + "' is not supported");
     }
 
     ByteString of(List<ByteString> parts) {

@@ -96,11 +96,11 @@ public final class MspDirectory {
     private static String withoutRoots(Path directory) {
         Path whole = directory.toAbsolutePath().normalize();
         if (!Files.isDirectory(whole)) {
-            return Files.exists(whole) ? "it is a file, not a folder" : "there is no folder " + whole;
+            return Files.exists(whole) ? "it is a file, not a directory" : "there is no directory " + whole;
         }
         return Files.isDirectory(whole.resolve("msp"))
-                ? "there is another folder msp in it, which is the one to name"
-                : "no certificate in " + directory.resolve("cacerts") + "; put the root CA's there";
+                ? "it contains another directory named msp; use that one"
+                : "no certificate in " + directory.resolve("cacerts") + "; put the root CA certificate there";
     }
 
     /** The PEM files of a folder in the order of their names; other files are skipped, an absent folder is empty. */
@@ -111,7 +111,7 @@ public final class MspDirectory {
             if (Pem.first(text).isPresent()) {
                 pems.add(text);
             } else {
-                LOG.warn("{} {}; it is ignored", file, new PemFault(text).noCertificate());
+                LOG.warn("Ignoring a file in the MSP directory: {} {}", file, new PemFault(text).noCertificate());
             }
         }
         return pems;
@@ -130,7 +130,7 @@ public final class MspDirectory {
             } else if (Pem.first(text).isPresent()) {
                 lists.add(text);
             } else {
-                LOG.warn("{} {}; it is ignored", file, new PemFault(text).noRevocationList());
+                LOG.warn("Ignoring a file in the MSP directory: {} {}", file, new PemFault(text).noRevocationList());
             }
         }
         return lists;

@@ -68,7 +68,7 @@ final class MspYaml {
             if (!KEYS.contains(name)) {
                 ProbableKey.of(name, KEYS)
                         .ifPresent(meant -> LOG.warn(
-                                "config.yaml of {} has {}, which means nothing; {} was probably meant",
+                                "Unknown key in the MSP's config.yaml: directory={} key={}; {} was probably meant",
                                 directory,
                                 name,
                                 meant));
@@ -117,7 +117,7 @@ final class MspYaml {
             return MspDirectory.text(directory.resolve(path));
         } catch (RefusedException e) {
             LOG.warn(
-                    "a NodeOU of {} is not bound to its CA: {}",
+                    "A NodeOU is not bound to its CA: directory={} reason={}",
                     directory,
                     e.rejection().detail());
             return ByteString.EMPTY;

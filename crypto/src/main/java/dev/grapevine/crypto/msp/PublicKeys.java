@@ -54,7 +54,7 @@ final class PublicKeys {
         if (algorithm.getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)
                 && !(algorithm.getParameters() instanceof ASN1ObjectIdentifier curve && CURVES.contains(curve))) {
             throw new RefusedException(
-                    "unsupported-key", certificate.getSubject() + " has a key on another curve than those of NIST");
+                    "unsupported-key", certificate.getSubject() + " has a key on a curve that is not a NIST curve");
         }
     }
 

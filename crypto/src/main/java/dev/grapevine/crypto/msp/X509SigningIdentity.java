@@ -81,7 +81,8 @@ public final class X509SigningIdentity implements SigningIdentity {
         Path folder = directory.resolve(MspDirectory.SIGN_CERTS);
         List<ByteString> pems = MspDirectory.pems(folder);
         if (pems.isEmpty()) {
-            throw new RefusedException("no-certificate", "no certificate in " + folder + "; put this node's own there");
+            throw new RefusedException(
+                    "no-certificate", "no certificate in " + folder + "; put this node's enrollment certificate there");
         }
         return pems.get(0);
     }

@@ -30,7 +30,7 @@ public final class PemFault {
             return "holds a TRUSTED CERTIFICATE, which only OpenSSL reads; convert it with: openssl x509 -in OLD -out"
                     + " NEW";
         }
-        return "holds no certificate but " + types + (holdsKey() ? "; are certificate and key exchanged?" : "");
+        return "holds no certificate but " + types + (holdsKey() ? "; are the certificate and key files swapped?" : "");
     }
 
     /** Why there is no revocation list in it, where there is no block at all. */
@@ -45,13 +45,13 @@ public final class PemFault {
         }
         if (!holdsKey()) {
             return "holds no private key but " + types
-                    + (types.contains("CERTIFICATE") ? "; are certificate and key exchanged?" : "");
+                    + (types.contains("CERTIFICATE") ? "; are the certificate and key files swapped?" : "");
         }
         return Stream.of("BEGIN ENCRYPTED PRIVATE KEY", "Proc-Type: 4,ENCRYPTED")
                         .anyMatch(text::contains)
                 ? "holds an encrypted private key; decrypt it with: openssl pkey -in OLD -out NEW"
-                : "holds a private key that is damaged or of an unknown kind; use one for ECDSA (P-256, P-384, P-521),"
-                        + " Ed25519 or RSA (not RSASSA-PSS)";
+                : "holds a private key that is damaged or of an unsupported type; use ECDSA (P-256, P-384,"
+                        + " P-521), Ed25519 or RSA (not RSASSA-PSS)";
     }
 
     private boolean holdsKey() {
@@ -71,7 +71,7 @@ public final class PemFault {
         Matcher within = BEGIN_WITHIN_A_LINE.matcher(text);
         if (within.find()) {
             long line = text.substring(0, within.start()).lines().count() + 1;
-            return "has something before -----BEGIN in line " + line + "; that must begin the line";
+            return "has text before -----BEGIN in line " + line + "; the marker must start the line";
         }
         return text.contains("-----BEGIN ")
                 ? "holds a damaged PEM block; copy the file again"

@@ -50,10 +50,10 @@ public final class DerCursor {
 
     /** The next value, of whatever tag. */
     public ByteString element() throws RefusedException {
-        demand(bytes.size() - position >= 2 && (nextTag() & LONG_TAG) != LONG_TAG, "a value is cut off");
+        demand(bytes.size() - position >= 2 && (nextTag() & LONG_TAG) != LONG_TAG, "a value is truncated");
         int start = position;
         long length = length(start + 1);
-        demand(length <= bytes.size() - contentStart, "a value is cut off");
+        demand(length <= bytes.size() - contentStart, "a value is truncated");
         position = contentStart + (int) length;
         return bytes.substring(start, position);
     }
@@ -70,7 +70,7 @@ public final class DerCursor {
         for (int index = at + 1; index < contentStart; index++) {
             length = (length << Byte.SIZE) | (bytes.byteAt(index) & 0xff);
         }
-        demand(length >= 0x80 && length >> (Byte.SIZE * (digits - 1)) != 0, "a length is longer than it need be");
+        demand(length >= 0x80 && length >> (Byte.SIZE * (digits - 1)) != 0, "a length is not in its shortest form");
         return length;
     }
 
@@ -97,18 +97,18 @@ public final class DerCursor {
     /** The next value, a boolean. */
     public boolean flag() throws RefusedException {
         ByteString content = content(BOOLEAN);
-        demand(content.size() == 1 && (content.byteAt(0) == 0 || content.byteAt(0) == -1), "a flag is malformed");
+        demand(content.size() == 1 && (content.byteAt(0) == 0 || content.byteAt(0) == -1), "a boolean is malformed");
         return content.byteAt(0) != 0;
     }
 
     /** The next value, a string of bits, moved to the end of its bytes; the unused ones must be zero. */
     public ByteString bits() throws RefusedException {
         ByteString content = content(BIT_STRING);
-        demand(!content.isEmpty(), "a string of bits is empty");
+        demand(!content.isEmpty(), "a bit string is empty");
         int unused = content.byteAt(0);
         int last = content.byteAt(content.size() - 1);
         boolean clean = content.size() == 1 ? unused == 0 : (last & ((1 << unused) - 1)) == 0;
-        demand(unused >= 0 && unused < Byte.SIZE && clean, "a string of bits has an unclean end");
+        demand(unused >= 0 && unused < Byte.SIZE && clean, "a bit string has non-zero padding");
         return unused == 0 ? content.substring(1) : moved(content.substring(1), unused);
     }
 
@@ -122,12 +122,12 @@ public final class DerCursor {
     /** The next value, an object identifier; its bytes. */
     public ByteString identifier() throws RefusedException {
         ByteString content = content(OBJECT_IDENTIFIER);
-        demand(!content.isEmpty() && content.byteAt(content.size() - 1) >= 0, "an identifier is cut off");
+        demand(!content.isEmpty() && content.byteAt(content.size() - 1) >= 0, "an object identifier is truncated");
         long arc = 0;
         int size = 0;
         for (byte next : content) {
             boolean tooLong = size == MOST_ARCS_BYTES || arc >= 1L << MOST_ARC_BITS;
-            demand(!tooLong && !(size == 0 && next == (byte) 0x80), "an identifier is malformed");
+            demand(!tooLong && !(size == 0 && next == (byte) 0x80), "an object identifier is malformed");
             arc = next < 0 ? (arc << 7) | (next & 0x7f) : 0;
             size = next < 0 ? size + 1 : 0;
         }

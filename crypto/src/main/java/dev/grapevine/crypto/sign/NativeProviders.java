@@ -35,7 +35,7 @@ final class NativeProviders {
             default -> {
                 String type = TYPES.get(name);
                 if (type == null) {
-                    throw new IllegalArgumentException("no signature provider is called '" + name
+                    throw new IllegalArgumentException("unknown signature provider '" + name
                             + "'; use auto, bouncycastle or one of " + TYPES.keySet());
                 }
                 yield load(type)
@@ -55,11 +55,14 @@ final class NativeProviders {
             if (isRight(signatures, provider)) {
                 return Optional.of(signatures);
             }
-            LOG.warn("{} gets signatures wrong and is not used", type);
+            LOG.warn("Signature provider failed its self-test and is not used: {}", type);
         } catch (ClassNotFoundException absent) {
             return Optional.empty();
         } catch (ReflectiveOperationException | GeneralSecurityException | RuntimeException | LinkageError e) {
-            LOG.warn("{} is on the class path but does not work: {}", type, e.toString());
+            LOG.warn(
+                    "Signature provider is on the class path but cannot be loaded: provider={} reason={}",
+                    type,
+                    e.toString());
         }
         return Optional.empty();
     }

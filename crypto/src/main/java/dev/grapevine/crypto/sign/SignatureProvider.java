@@ -120,7 +120,7 @@ public final class SignatureProvider {
             }
             BigInteger order = ProviderKeys.order(key)
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "a signing key must be of an elliptic curve or Ed25519, not " + key.getAlgorithm()));
+                            "a signing key must be an ECDSA or Ed25519 key, not " + key.getAlgorithm()));
             UnaryOperator<ByteString> lowS = signature -> EcdsaSignature.parse(signature)
                     .orElseThrow(() -> new IllegalStateException(name() + " made a malformed signature"))
                     .withLowS(order)
@@ -153,7 +153,7 @@ public final class SignatureProvider {
                 }
                 return finish.apply(ByteString.copyFrom(engine.sign()));
             } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("cannot sign with our own key: " + e.getMessage(), e);
+                throw new IllegalStateException("cannot sign with this node's private key: " + e.getMessage(), e);
             }
         }
     }

@@ -23,7 +23,7 @@ final class SavedText {
         if (fails) {
             long line = 1 + text.chars().filter(each -> each == '\n').count();
             throw new IllegalArgumentException(
-                    "has something in line " + line + " that is not in " + charset + "; save it as UTF-8");
+                    "has bytes in line " + line + " that are not valid " + charset + "; save it as UTF-8");
         }
         return text.length() > 0 && text.charAt(0) == MARK
                 ? text.subSequence(1, text.length()).toString()

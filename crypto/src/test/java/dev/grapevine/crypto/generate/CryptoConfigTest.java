@@ -115,10 +115,10 @@ class CryptoConfigTest {
 
     @Test
     void namesTheKeyThatWasProbablyMeant() {
-        refuses("PeerOrg: [{Name: A, Domain: a}]", "PeerOrg is no key there; PeerOrgs was probably meant");
+        refuses("PeerOrg: [{Name: A, Domain: a}]", "PeerOrg is not a known key; PeerOrgs was probably meant");
         refuses(
                 "PeerOrgs: [{Name: A, Domain: a, Templat: {Count: 2}}]",
-                "PeerOrgs[0].Templat is no key there; Template");
+                "PeerOrgs[0].Templat is not a known key; Template");
         refuses("PeerOrgs: [{Name: A, Domain: a, Template: {Cuont: 2}}]", "Template.Count was probably meant");
         refuses("PeerOrgs: [{Name: A, Domain: a, Count: 2}]", "Template.Count or Users.Count was probably meant");
         refuses("PeerOrgs: [{Name: A, Domain: a, EnableNodeOUs: ture}]", "EnableNodeOUs is 'ture'; it must be true");

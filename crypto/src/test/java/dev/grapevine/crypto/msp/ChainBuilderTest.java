@@ -69,7 +69,11 @@ class ChainBuilderTest {
         assertThat(refusal(chains, leaf)).isEqualTo("ambiguous-chain");
         assertThatThrownBy(() -> chains.onlyChain(leaf))
                 .hasMessageContainingAll(
-                        leaf.toString(), one.toString(), other.toString(), "take the certificate", "cacerts");
+                        leaf.toString(),
+                        one.toString(),
+                        other.toString(),
+                        "remove the second CA certificate",
+                        "cacerts");
     }
 
     @Test

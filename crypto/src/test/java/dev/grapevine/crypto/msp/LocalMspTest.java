@@ -125,10 +125,9 @@ class LocalMspTest {
     @Test
     void aFolderThatIsNoMspIsToldFromOneWithoutAuthorities() throws IOException {
         Path msp = peerMsp(organisation());
-        assertThat(refusal(folder.resolve("absent"))).isEqualTo("there is no folder " + folder.resolve("absent"));
-        assertThat(refusal(msp.resolve("config.yaml"))).isEqualTo("it is a file, not a folder");
-        assertThat(refusal(msp.resolveSibling(".")))
-                .isEqualTo("there is another folder msp in it, which is the one to name");
+        assertThat(refusal(folder.resolve("absent"))).isEqualTo("there is no directory " + folder.resolve("absent"));
+        assertThat(refusal(msp.resolve("config.yaml"))).isEqualTo("it is a file, not a directory");
+        assertThat(refusal(msp.resolveSibling("."))).isEqualTo("it contains another directory named msp; use that one");
         assertThat(refusal(msp.resolve("signcerts"))).startsWith("no certificate in ");
     }
 

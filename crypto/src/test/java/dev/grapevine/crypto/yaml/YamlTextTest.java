@@ -39,7 +39,7 @@ class YamlTextTest {
 
         assertThatThrownBy(() -> YamlText.parse(saved))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("has something in line 2 that is not in UTF-8; save it as UTF-8");
+                .hasMessage("has bytes in line 2 that are not valid UTF-8; save it as UTF-8");
     }
 
     @Test

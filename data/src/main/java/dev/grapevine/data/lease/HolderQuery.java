@@ -46,6 +46,7 @@ final class HolderQuery {
                 2 * refusals.size() > voters
                         ? Verdict.accepted(Holder.of(refusals.values(), voters))
                         : Verdict.rejected(
-                                "lacking-voters", "only " + refusals.size() + " of the " + voters + " voters answer"));
+                                "lacking-voters",
+                                "only " + refusals.size() + " of the " + voters + " voters responded"));
     }
 }

@@ -127,9 +127,9 @@ public final class Leasing {
                         || duration.compareTo(LONGEST) > 0
                 ? Optional.of(new Rejection(
                         "impossible-lease",
-                        "a lease has a name of " + NAME_BYTES
-                                + " characters at most, and lasts from a second to an hour"
-                                + " before it is renewed; this is '" + name + "' for " + duration))
+                        "a lease needs a name of at most " + NAME_BYTES
+                                + " characters and a duration from one second to one hour, but got '" + name + "' and "
+                                + duration))
                 : Optional.empty();
     }
 

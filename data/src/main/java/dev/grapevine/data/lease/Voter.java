@@ -90,7 +90,7 @@ final class Voter {
         workers.submit(storage::loadVotes, (saved, failure) -> {
             if (saved == null) {
                 log.error(
-                        "this node does not vote about leases until it can read its former votes; it tries again in {}",
+                        "Cannot read the saved lease votes, so this node does not vote; retrying in {}",
                         BEFORE_READING_AGAIN,
                         failure);
                 scheduler.schedule(BEFORE_READING_AGAIN, this::start);
@@ -217,7 +217,7 @@ final class Voter {
                         kept = unsaved.isEmpty();
                         answers.forEach(Runnable::run);
                     } else {
-                        log.warn("this node cannot vote about leases, since it cannot save its vote", failure);
+                        log.warn("Cannot save a lease vote, so this node does not vote", failure);
                     }
                     if (!unsaved.isEmpty()) {
                         save();

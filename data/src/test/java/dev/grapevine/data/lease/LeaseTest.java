@@ -85,7 +85,7 @@ class LeaseTest {
         assertThat(found(network, other).value()).isEmpty();
 
         network.divide(peer -> peer == other ? 1 : 0);
-        assertThat(found(network, other).rejection().detail()).endsWith("of the 3 voters answer");
+        assertThat(found(network, other).rejection().detail()).endsWith("of the 3 voters responded");
     }
 
     private static Verdict<Optional<Holder>> found(DataNetwork network, Peer asker) {

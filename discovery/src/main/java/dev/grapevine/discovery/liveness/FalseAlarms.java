@@ -40,7 +40,7 @@ final class FalseAlarms {
     private void tell() {
         long seconds =
                 Duration.ofNanos(scheduler.nanoTime() - since).minus(QUIET).toSeconds() + 1;
-        log.accept("quiet again: %d suspicions were refuted within %d s, of peers such as %s"
+        log.accept("False suspicions have subsided: %d were refuted within %d s, by peers such as %s"
                 .formatted(count, seconds, some));
         clear();
     }

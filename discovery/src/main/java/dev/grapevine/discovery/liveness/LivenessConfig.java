@@ -46,7 +46,7 @@ public record LivenessConfig(
             throw Check.wrong(
                     KEY + "probeTimeout",
                     probeTimeout,
-                    "shorter than probeInterval (" + probeInterval + "), half of it is good");
+                    "shorter than probeInterval (" + probeInterval + "), preferably half of it");
         }
         Check.atLeast(KEY + "indirectProbes", indirectProbes, 0);
         Check.atLeast(KEY + "suspicionMultiplier", suspicionMultiplier, SUSPICION_LEAST);

@@ -48,13 +48,14 @@ record RumourIntake(
         switch (said.getContentCase()) {
             case ACCUSATION -> take(said.getAccusation(), statement, source);
             case FAREWELL -> take(said.getFarewell(), statement, source);
-            default -> ports.reject(source, "malformed-rumour", "neither alive message nor accusation nor farewell");
+            default ->
+                ports.reject(source, "malformed-rumour", "the rumour is not an alive, suspicion or leave message");
         }
     }
 
     private void take(Accusation said, SignedGossipMessage statement, ReceivedMessage source) {
         if (said.getAccused().isEmpty() || said.getAccuser().isEmpty()) {
-            ports.reject(source, "malformed-rumour", "an accusation needs an accuser and an accused");
+            ports.reject(source, "malformed-rumour", "the suspicion message lacks its sender or its suspect");
             return;
         }
         Rumour rumour = new Rumour(new PkiId(said.getAccused()), new PkiId(said.getAccuser()), statement);
@@ -81,7 +82,7 @@ record RumourIntake(
 
     private void take(Farewell said, SignedGossipMessage statement, ReceivedMessage source) {
         if (said.getPeer().isEmpty()) {
-            ports.reject(source, "malformed-rumour", "a farewell of nobody");
+            ports.reject(source, "malformed-rumour", "the leave message names no peer");
             return;
         }
         PkiId peer = new PkiId(said.getPeer());

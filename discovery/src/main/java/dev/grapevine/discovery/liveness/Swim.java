@@ -114,7 +114,7 @@ public final class Swim {
     /** A newer alive message of a peer has come. */
     public void heard(PkiId peer) {
         if (suspicions.clear(peer)) {
-            log.debug("peer {} has refuted", peer);
+            log.debug("Peer refuted a suspicion: peer={}", peer);
             falseAlarms.add(peer);
         }
     }
@@ -136,7 +136,7 @@ public final class Swim {
 
     private boolean suspect(Rumour accusation) {
         if (!suspicions.isSuspected(accusation.about())) {
-            log.debug("peer {} is suspected by {}", accusation.about(), accusation.by());
+            log.debug("Peer is suspected: peer={} by={}", accusation.about(), accusation.by());
             suspected.increment();
         }
         return suspicions.accuse(accusation);
@@ -146,7 +146,7 @@ public final class Swim {
         if (accusedByUs) {
             rumours.add(statements.accusation(peer, ports.lastHeard(peer).orElseThrow(), true));
         }
-        listener.failed(peer, "does not answer, nor has refuted");
+        listener.failed(peer, "it neither responded to probes nor refuted the suspicion");
     }
 
     /** A genuine accusation or farewell has come. */

@@ -29,6 +29,6 @@ class FalseAlarmsTest {
         assertThat(log)
                 .singleElement()
                 .asString()
-                .contains("1000 suspicions were refuted within 40 s", peer(0).toString(), peer(1).toString());
+                .contains("1000 were refuted within 40 s", peer(0).toString(), peer(1).toString());
     }
 }

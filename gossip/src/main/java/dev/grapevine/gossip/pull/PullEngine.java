@@ -98,7 +98,7 @@ public final class PullEngine {
             case DATA_REQ -> responder.onRequest(received);
             case DATA_DIG -> onDigest(received);
             case DATA_UPDATE -> onUpdate(received);
-            default -> throw new IllegalArgumentException("no pull message: " + received.message());
+            default -> throw new IllegalArgumentException("not a pull message: " + received.message());
         }
     }
 
@@ -147,7 +147,7 @@ public final class PullEngine {
         PullRound.Asked partner =
                 current == null ? null : current.partner(received.sender().pkiId(), digest.getNonce());
         if (current == null || partner == null || current.isRequesting()) {
-            lateOr(received, digest.getNonce(), "digest", "a digest that answers no hello of ours");
+            lateOr(received, digest.getNonce(), "digest", "the digest matches no hello from this peer");
             return;
         }
         digest.getDigestsList().stream()
@@ -167,7 +167,7 @@ public final class PullEngine {
         PullRound.Asked partner =
                 current == null ? null : current.partner(received.sender().pkiId(), update.getNonce());
         if (current == null || partner == null || !current.isRequesting()) {
-            lateOr(received, update.getNonce(), "update", "items that nobody asked for");
+            lateOr(received, update.getNonce(), "update", "the items were not requested");
             return;
         }
         List<SignedGossipMessage> asked = new ArrayList<>();
@@ -207,7 +207,7 @@ public final class PullEngine {
         if (id != null && current.claims(partner, id)) {
             return true;
         }
-        refuse(received, "unrequested-item", "an item of an update that was not asked of its sender");
+        refuse(received, "unrequested-item", "an item in the update was not requested from its sender");
         return false;
     }
 

@@ -72,7 +72,8 @@ final class PullResponder {
         Long until = openUntil.remove(new Exchange(peer, request.getNonce()));
         if (until == null || scheduler.nanoTime() > until) {
             rejections.report(
-                    peer, new Rejection("unknown-pull-nonce", "a request that follows no digest of ours in time"));
+                    peer,
+                    new Rejection("unknown-pull-nonce", "the request does not follow a recent digest from this peer"));
             return;
         }
         List<Envelope> found = find(request, peer);

@@ -44,7 +44,9 @@ public final class AdminGate {
         return admit(signed, clientCertificateHash, (request, caller) -> administrators.apply(caller))
                 .then(request -> challenges.use(request.getChallenge())
                         ? Verdict.accepted(request)
-                        : Verdict.rejected("replayed-request", "it was let in before, or too many others were"));
+                        : Verdict.rejected(
+                                "replayed-request",
+                                "the request was already accepted once, or too many other requests are recent"));
     }
 
     /**
@@ -74,16 +76,16 @@ public final class AdminGate {
         if (!challenges.isGood(request.getChallenge())) {
             return refusal(
                     "stale-request",
-                    "it is not signed with a challenge that this node has given out within the last "
+                    "the request does not contain a challenge that this node issued within the last "
                             + Challenges.LIFE.toSeconds() + " s");
         }
         if (!request.getNodeTlsCertHash().equals(binding.nodeCertificateHash())) {
-            return refusal("misdirected-request", "it was signed for a node with another TLS certificate");
+            return refusal("misdirected-request", "the request was signed for a node with another TLS certificate");
         }
         boolean bound = !clientCertificateHash.isEmpty() && clientCertificateHash.equals(request.getTlsCertHash());
         return bound || !binding.toClient()
                 ? Optional.empty()
-                : refusal("unbound-request", "it was not signed for the TLS certificate that presents it");
+                : refusal("unbound-request", "the request was not signed for the client's TLS certificate");
     }
 
     private static Optional<Rejection> refusal(String reason, String detail) {

@@ -36,7 +36,7 @@ record LeaseCalls(NodeRuntime<?> runtime) {
                 });
             case TAKE, HOLD -> take(wanted, client);
             case RELEASE -> release(wanted, client);
-            default -> throw new IllegalArgumentException("it says nothing that this node understands");
+            default -> throw new IllegalArgumentException("this node does not support the requested operation");
         }
     }
 
@@ -83,7 +83,10 @@ record LeaseCalls(NodeRuntime<?> runtime) {
     private static MemberWord refusal(LeaseUse wanted, Optional<MemberWord.Builder> holder) {
         return holder.map(word -> word.setFault("has it"))
                 .orElseGet(() -> MemberWord.newBuilder()
-                        .setFault(wanted.getClaim().getToken() == 0 ? "nobody has got it; try again" : LOST))
+                        .setFault(
+                                wanted.getClaim().getToken() == 0
+                                        ? "no member got a majority for the lease; try again"
+                                        : LOST))
                 .build();
     }
 
@@ -147,8 +150,9 @@ record LeaseCalls(NodeRuntime<?> runtime) {
                 return;
             }
             if (!runtime.isRunning()) {
-                client.onError(
-                        Status.UNAVAILABLE.withDescription("this node stops").asException());
+                client.onError(Status.UNAVAILABLE
+                        .withDescription("this node is shutting down")
+                        .asException());
                 return;
             }
             Duration now = lease.timeLeft();
@@ -184,7 +188,7 @@ record LeaseCalls(NodeRuntime<?> runtime) {
                 client.onCompleted();
             } else {
                 client.onError(Status.NOT_FOUND
-                        .withDescription("this node does not have the lease '" + wanted.getName() + "'")
+                        .withDescription("this node does not hold the lease '" + wanted.getName() + "'")
                         .asException());
             }
         });

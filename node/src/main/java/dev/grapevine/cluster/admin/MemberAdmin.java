@@ -80,8 +80,7 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
         Identity identity = caller.value();
         return clock.instant().isAfter(identity.notAfter())
                 ? Optional.of(new Rejection(
-                        "expired-certificate",
-                        "the certificate of " + identity + " has expired at " + identity.notAfter()))
+                        "expired-certificate", "the certificate of " + identity + " expired at " + identity.notAfter()))
                 : Optional.empty();
     }
 
@@ -106,10 +105,10 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
             SignedAdminRequest signed, Predicate<AdminRequest> isWanted, String wanted, StreamObserver<?> client) {
         Verdict<AdminRequest> admitted = gate.admit(signed, clientCertificateHash.get());
         if (!admitted.isAccepted()) {
-            log.debug("refused an administrator's request: {}", admitted.rejection());
+            log.debug("Refused an administrator's request: {}", admitted.rejection());
             refuse(client, Status.PERMISSION_DENIED, admitted.rejection().toString());
         } else if (!isWanted.test(admitted.value())) {
-            refuse(client, Status.INVALID_ARGUMENT, "the request is not one " + wanted);
+            refuse(client, Status.INVALID_ARGUMENT, "the request is not " + wanted);
         } else {
             return admitted.accepted();
         }

@@ -45,7 +45,7 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
                         .toList());
             case ASK -> ask(wanted.getAsk());
             case PUBLISH -> publish(wanted.getPublish());
-            default -> throw new IllegalArgumentException("it says nothing that this node understands");
+            default -> throw new IllegalArgumentException("this node does not support the requested operation");
         };
         LaterResponses.after(client, words, all -> {
             all.forEach(client::onNext);
@@ -99,7 +99,7 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
                 client.onNext(MemberWord.newBuilder().setValue(event.value()).build());
             } else {
                 client.onError(Status.RESOURCE_EXHAUSTED
-                        .withDescription("events come faster than they are read")
+                        .withDescription("events arrive faster than the client reads them")
                         .asException());
             }
         });

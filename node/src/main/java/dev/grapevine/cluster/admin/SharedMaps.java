@@ -20,7 +20,7 @@ record SharedMaps(NodeRuntime<?> runtime) {
      */
     CompletableFuture<Map<String, ByteString>> use(SharedMapUse wanted) {
         if (wanted.getMap().isEmpty() || (!wanted.hasKey() && (wanted.hasValue() || wanted.getRemove()))) {
-            throw new IllegalArgumentException("a map needs a name, and a change a key");
+            throw new IllegalArgumentException("a map needs a name, and a change needs a key");
         }
         SharedMap map = new SharedData(runtime, new Subscriptions<>(runtime), new Scope(wanted.getScope()))
                 .map(wanted.getMap());

@@ -41,7 +41,9 @@ public final class Addresses {
         boolean detects = settings.flag("peer.addressAutoDetect", false);
         if (configured.isEmpty()) {
             settings.fault(
-                    "peer.address", "", "it must be set to what other peers dial, such as peer0.org1.example.com:7051");
+                    "peer.address",
+                    "",
+                    "it must be the address that other peers dial, such as peer0.org1.example.com:7051");
             return STAND_IN;
         }
         Optional<Endpoint> endpoint = read(settings, "peer.address", configured);
@@ -57,7 +59,7 @@ public final class Addresses {
         }
         Optional<String> own = ownHost();
         if (own.isEmpty()) {
-            settings.fault("peer.address", configured, "this machine has no address yet that could take its place");
+            settings.fault("peer.address", configured, "this machine has no network address yet to advertise instead");
         }
         return new Endpoint(own.orElse("localhost"), endpoint.get().port()).toString();
     }

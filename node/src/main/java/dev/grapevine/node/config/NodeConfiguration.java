@@ -98,7 +98,8 @@ public record NodeConfiguration(
             settings.fault(
                     "peer.mspConfigPath",
                     folder,
-                    "there is no such folder; it must be that of the peer's MSP (signcerts, keystore, cacerts, …)");
+                    "there is no such directory; it must be the peer's MSP directory (signcerts, keystore,"
+                            + " cacerts, …)");
         }
         return folder;
     }

@@ -74,14 +74,14 @@ public final class Settings {
         for (String unknown : catalogue.unknown(keys(), environment.keySet())) {
             String meant = catalogue.probable(unknown).orElse("");
             if (STORAGE.contains(meant)) {
-                faults.add(unknown + " means nothing; " + meant
-                        + " was probably meant, and without it data would be kept elsewhere");
+                faults.add(unknown + " is not a known key; " + meant
+                        + " was probably meant, and without it data would be stored elsewhere");
             } else {
                 slips.add(unknown + (meant.isEmpty() ? "" : " (" + meant + "?)"));
             }
         }
         if (!slips.isEmpty()) {
-            warnings.add("these keys mean nothing to a peer, look for slips of the pen: " + String.join(", ", slips));
+            warnings.add("Unknown configuration keys; check their spelling: " + String.join(", ", slips));
         }
     }
 
@@ -131,8 +131,9 @@ public final class Settings {
             return Optional.of(Objects.requireNonNull(environment.get(variable)));
         }
         if (environment.containsKey(variable) && value.isPresent()) {
-            warnings.add(variable + " is empty, so the file's " + key + " counts: '" + value.get()
-                    + "'. In Fabric 3 an empty variable counts instead; unset it, or empty the key in the file");
+            warnings.add(variable + " is empty, so the file's " + key + " applies: '" + value.get()
+                    + "'. In Fabric v3 an empty variable overrides the file; unset the variable, or clear the"
+                    + " key in the file");
         }
         return value;
     }
@@ -182,7 +183,7 @@ public final class Settings {
         if (isOverridden(key)) {
             return Optional.empty();
         }
-        warnings.add(key + " is '" + word + "' and counts as true; in Fabric 3 that is false. Write true");
+        warnings.add(key + " is '" + word + "' and counts as true, but Fabric v3 reads it as false. Write true");
         return spoken;
     }
 
@@ -267,8 +268,8 @@ public final class Settings {
         try {
             return folder.resolve(path).normalize();
         } catch (InvalidPathException e) {
-            faults.add("'" + path + "' cannot be a path here: " + e.getReason()
-                    + ". Letters beyond ASCII need a locale with UTF-8, such as LC_ALL=C.UTF-8");
+            faults.add("'" + path + "' is not a valid path: " + e.getReason()
+                    + ". Non-ASCII characters need a UTF-8 locale, such as LC_ALL=C.UTF-8");
             return folder;
         }
     }
@@ -285,7 +286,7 @@ public final class Settings {
 
     void requireFile(String key, Path file) {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
-            fault(key, file, "there must be a readable file");
+            fault(key, file, "it must be a readable file");
         }
     }
 

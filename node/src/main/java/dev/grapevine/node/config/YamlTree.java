@@ -23,7 +23,7 @@ public final class YamlTree {
 
     public static Map<String, Object> read(Path file) throws IOException, ConfigurationException {
         if (Files.isDirectory(file)) {
-            throw new ConfigurationException(file.toString(), List.of("it is a folder, not a file"));
+            throw new ConfigurationException(file.toString(), List.of("it is a directory, not a file"));
         }
         try {
             ByteString saved = ByteString.copyFrom(Files.readAllBytes(file));

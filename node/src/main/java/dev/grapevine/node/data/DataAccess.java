@@ -22,8 +22,8 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
         return entries()
                 .store(scope)
                 .orElseThrow(() -> new IllegalArgumentException("this peer does not belong to " + scope
-                        + "; it has everybody's data, its organisation's, and that of the channels and"
-                        + " groups it has joined"));
+                        + "; its scopes are everybody, its organisation, and the channels and groups that it has"
+                        + " joined"));
     }
 
     SharedEntries entries() {
@@ -58,7 +58,7 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
                 done.complete(null);
             } else {
                 done.completeExceptionally(new IllegalStateException(
-                        "after ten seconds " + having + " peers have " + entry + ", not " + peers));
+                        "after ten seconds only " + having + " peers have " + entry + ", instead of " + peers));
             }
         }));
     }

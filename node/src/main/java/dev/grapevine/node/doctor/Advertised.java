@@ -38,41 +38,41 @@ record Advertised(String key, String address) {
         for (Contact peer : tried) {
             String fault = peer.dialBack().orElseThrow().getFault(number);
             if (!fault.isEmpty()) {
-                return unreachable(
-                        peer.address() + " does not reach this peer at " + address + ": " + fault, faultHere);
+                return unreachable(peer.address() + " cannot reach this peer at " + address + ": " + fault, faultHere);
             }
         }
         if (!tried.isEmpty()) {
             return Finding.good(tried.get(0).address() + " reaches this peer at " + address);
         }
         return faultHere
-                .map(fault -> unreachable("this peer is not found at " + address + ": " + fault, faultHere))
+                .map(fault -> unreachable("this peer cannot be reached at " + address + ": " + fault, faultHere))
                 .orElseGet(() -> untried(peers));
     }
 
     private Finding untried(List<Contact> peers) {
         boolean answered = peers.stream().anyMatch(peer -> peer.identity().isPresent());
         return Finding.note(
-                "this machine reaches this peer at " + address + "; whether others do is not known, since "
+                "this machine can reach this peer at " + address + "; whether other peers can is unknown, because "
                         + (peers.isEmpty()
                                 ? "peer.gossip.bootstrap names no other peer to ask"
                                 : "no bootstrap peer has tried it"),
                 key,
-                (answered ? "Only Grapevine peers try it for each other. " : "") + "Have " + key
-                        + " name an address at which the others reach this machine.");
+                (answered ? "Only Grapevine peers can run this check for each other. " : "") + "Make sure that " + key
+                        + " is an address at which other peers can reach this machine.");
     }
 
     private Finding unreachable(String what, Optional<String> faultHere) {
         return faultHere.isEmpty()
                 ? Finding.wrong(
-                        what + ". From this machine it works, so something on the way blocks that port",
+                        what + ". The address works from this machine, so something in between blocks the port",
                         key,
                         "Open the port in the firewall or port mapping, or set " + key
-                                + " to an address at which others reach this peer.")
+                                + " to an address at which other peers can reach this peer.")
                 : Finding.wrong(
                         what,
                         key,
-                        "Set " + key + " to an address that leads to peer.listenAddress of this peer, and that its TLS"
-                                + " certificate names.");
+                        "Set " + key
+                                + " to an address that leads to this peer's peer.listenAddress and is named in its TLS"
+                                + " certificate.");
     }
 }

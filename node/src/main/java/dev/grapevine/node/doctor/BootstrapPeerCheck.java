@@ -26,7 +26,7 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
                 .or(this::silent)
                 .or(this::organisation)
                 .or(this::refusal)
-                .orElseGet(() -> Finding.good(name() + " answers and accepts this peer"));
+                .orElseGet(() -> Finding.good(name() + " responds and accepts this peer"));
     }
 
     private String name() {
@@ -38,7 +38,8 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
                 .map(why -> Finding.wrong(
                         name() + " cannot be reached from here: " + why,
                         BOOTSTRAP,
-                        "Start that peer, open its port on the way, or correct the address in " + BOOTSTRAP + "."));
+                        "Start that peer, open its port in the firewall, or correct the address in " + BOOTSTRAP
+                                + "."));
     }
 
     private Optional<Finding> self() {
@@ -57,22 +58,22 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
         Instant end = leaf.getNotAfter().toInstant();
         if (end.isBefore(contact.end())) {
             return Optional.of(Finding.wrong(
-                    "the TLS certificate of " + name() + " has expired at " + end, "", "Have its operator renew it."));
+                    "the TLS certificate of " + name() + " expired at " + end, "", "Have its operator renew it."));
         }
         if (!isTrusted(tls)) {
             return Optional.of(Finding.wrong(
-                    "the TLS certificate of " + name() + " is of an authority that this peer does not trust: "
+                    "the TLS certificate of " + name() + " was issued by a CA that this peer does not trust: "
                             + leaf.getIssuerX500Principal(),
                     "peer.tls.rootcert.file",
-                    "Put that authority's certificate into the file that peer.tls.rootcert.file names."));
+                    "Add that CA's certificate to the file in peer.tls.rootcert.file."));
         }
         String host = Endpoint.parse(contact.address()).value().host();
         return ClientChannels.isFor(host, leaf)
                 ? Optional.empty()
                 : Optional.of(Finding.wrong(
-                        "the TLS certificate of " + name() + " is for other hosts than " + host,
+                        "the TLS certificate of " + name() + " is not valid for the host " + host,
                         BOOTSTRAP,
-                        "Name that peer in " + BOOTSTRAP + " by a host that its certificate has."));
+                        "In " + BOOTSTRAP + ", use a host name that is in that peer's certificate."));
     }
 
     private boolean isTrusted(NodeOptions.Tls tls) {
@@ -90,21 +91,21 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
         if (contact.identity().isPresent()) {
             return Optional.empty();
         }
-        String why = contact.refusal().orElse("it ended the call");
+        String why = contact.refusal().orElse("it closed the call");
         return Optional.of(
                 contact.certificates().isEmpty()
                         ? Finding.wrong(
-                                name() + " does not answer " + (own.tls().isPresent() ? "with TLS: " : "without TLS: ")
+                                name() + " does not respond " + (own.tls().isPresent() ? "with TLS: " : "without TLS: ")
                                         + why,
                                 "peer.tls.enabled",
-                                "Set peer.tls.enabled as the other peers have it, or correct " + BOOTSTRAP + ".")
+                                "Set peer.tls.enabled to match the other peers, or correct " + BOOTSTRAP + ".")
                         : Finding.wrong(
                                 name()
-                                        + " hangs up before it says who it is, most likely since it does not trust the"
-                                        + " TLS certificate of this peer: " + why,
+                                        + " disconnects before the gossip handshake, probably because it does not trust this"
+                                        + " peer's TLS certificate: " + why,
                                 "peer.tls.cert.file",
-                                "Get a certificate of the TLS authority that the others trust for peer.tls.cert.file"
-                                        + " (peer.tls.clientCert.file, if that is set)."));
+                                "Set peer.tls.cert.file (or peer.tls.clientCert.file, if that is set) to a certificate"
+                                        + " from a TLS CA that the other peers trust."));
     }
 
     private Optional<Finding> organisation() {
@@ -115,25 +116,24 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
             return Optional.of(
                     known
                             ? Finding.wrong(
-                                    "this peer says to be of " + msp.id() + ", while " + name()
-                                            + ", whose certificate is" + " of the same authority, is of "
-                                            + other.getMspid(),
+                                    "this peer's MSP ID is " + msp.id() + ", but " + name()
+                                            + " has a certificate from the same CA and the MSP ID " + other.getMspid(),
                                     "peer.localMspId",
                                     "Set peer.localMspId to " + other.getMspid() + ".")
                             : Finding.wrong(
-                                    name() + " is of another organisation, " + other.getMspid(),
+                                    name() + " belongs to another organisation, " + other.getMspid(),
                                     BOOTSTRAP,
-                                    "Name peers of " + msp.id() + " in " + BOOTSTRAP + "."));
+                                    "List only peers of " + msp.id() + " in " + BOOTSTRAP + "."));
         }
         return known
                 ? Optional.empty()
                 : Optional.of(Finding.wrong(
-                        "this peer and " + name() + " both say to be of " + msp.id()
-                                + ", but their certificates are of different authorities; here it is "
+                        "this peer and " + name() + " both have the MSP ID " + msp.id()
+                                + ", but their certificates come from different CAs; this peer's CA is "
                                 + OwnEndpointCheck.enrolment(own).getIssuerX500Principal(),
                         "peer.mspConfigPath",
-                        "Enrol this peer with the authority of its organisation, and have peer.mspConfigPath name the"
-                                + " folder with that certificate and that authority."));
+                        "Enroll this peer with its organisation's CA, and set peer.mspConfigPath to the"
+                                + " directory with that certificate and CA."));
     }
 
     private boolean valid(SerializedIdentity identity) {
@@ -147,7 +147,7 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
                 .map(why -> Finding.wrong(
                         name() + " refuses this peer: " + why,
                         "peer.mspConfigPath",
-                        "See whether the certificate in peer.mspConfigPath was revoked or has expired, and ask the"
-                                + " operator of that peer what its log says."));
+                        "Check whether the certificate in peer.mspConfigPath is revoked or expired, and ask that"
+                                + " peer's operator to check its log."));
     }
 }

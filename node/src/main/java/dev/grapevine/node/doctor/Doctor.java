@@ -81,8 +81,7 @@ public final class Doctor {
     }
 
     private static Finding unusable(RuntimeException why, String key, String keys) {
-        return Finding.wrong(
-                "this peer cannot start: " + why.getMessage(), key, "Correct the files that " + keys + " name.");
+        return Finding.wrong("this peer cannot start: " + why.getMessage(), key, "Correct the files in " + keys + ".");
     }
 
     private DiscoveryConfig discovery() {
@@ -105,9 +104,10 @@ public final class Doctor {
         }
         if (discovery().externalEndpoint().isEmpty()) {
             findings.add(Finding.note(
-                    "other organisations do not learn of this peer",
+                    "other organisations cannot discover this peer",
                     "peer.gossip.externalEndpoint",
-                    "If they should, set peer.gossip.externalEndpoint to the address at which they reach it."));
+                    "If they should, set peer.gossip.externalEndpoint to the address at which they can reach"
+                            + " it."));
         }
         return findings;
     }
@@ -157,8 +157,8 @@ public final class Doctor {
                         "the clock of this machine is " + ahead.abs().toSeconds() + " s "
                                 + (ahead.isNegative() ? "behind" : "ahead of") + " that of " + peer.address(),
                         "",
-                        "Set the clock, best by NTP; no key of core.yaml is wrong. With it certificates are good or"
-                                + " expired at the wrong time, and ordering nodes refuse requests.");
+                        "Set the clock, preferably with NTP; core.yaml needs no change. With a wrong clock,"
+                                + " certificate validity is misjudged and orderers refuse requests.");
     }
 
     private List<Finding> certificates() {
@@ -170,11 +170,11 @@ public final class Doctor {
         String name = "the " + certificate.use() + " certificate of this peer";
         if (certificate.hasExpired(clock.instant())) {
             return Finding.wrong(
-                    name + " has expired at " + certificate.notAfter() + ": others refuse it",
+                    name + " expired at " + certificate.notAfter() + ", so other nodes refuse it",
                     key,
-                    "Renew it and put it where " + key + " says.");
+                    "Renew it, and put it at the path in " + key + ".");
         }
-        return Finding.good(name + " is good until " + certificate.notAfter());
+        return Finding.good(name + " is valid until " + certificate.notAfter());
     }
 
     private static String key(OwnCertificate certificate) {

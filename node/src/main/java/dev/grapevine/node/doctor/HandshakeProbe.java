@@ -116,7 +116,7 @@ public final class HandshakeProbe {
                     CONNECT.toMillis());
             return Optional.empty();
         } catch (UnknownHostException e) {
-            return Optional.of("there is no host " + endpoint.host());
+            return Optional.of("unknown host " + endpoint.host());
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
@@ -165,7 +165,8 @@ public final class HandshakeProbe {
                 }
                 message.extension().filter(Extension::hasDialBack).ifPresent(answer -> dialBack = answer.getDialBack());
             } catch (MalformedMessageException | InvalidProtocolBufferException e) {
-                end.complete(Status.UNKNOWN.withDescription("it does not speak gossip: " + e.getMessage()));
+                end.complete(
+                        Status.UNKNOWN.withDescription("it does not speak the gossip protocol: " + e.getMessage()));
             }
         }
 

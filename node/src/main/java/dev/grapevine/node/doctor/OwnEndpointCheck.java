@@ -57,21 +57,21 @@ record OwnEndpointCheck(NodeOptions files, Contact contact) {
     List<Finding> judge() {
         if (contact.unreachable().isPresent()) {
             return List.of(Finding.wrong(
-                    "this peer does not run, or does not listen at " + contact.address() + ": "
+                    "this peer is not running, or is not listening at " + contact.address() + ": "
                             + contact.unreachable().get(),
                     LISTEN,
-                    "Start it with 'grapevine node start'; its log says what is in the way."));
+                    "Start it with 'grapevine node start'. If that fails, its log says why."));
         }
         if (!runs()) {
             return List.of(Finding.wrong(
-                    "something else than this peer answers at " + contact.address()
+                    "a server other than this peer responds at " + contact.address()
                             + contact.refusal().map(why -> ": " + why).orElse(""),
                     LISTEN,
-                    "End the other program, or set " + LISTEN + " to another port."));
+                    "Stop the other process, or set " + LISTEN + " to another port."));
         }
         List<Finding> findings = new ArrayList<>();
-        findings.add(Finding.good("this peer runs and listens at " + contact.address()));
-        compare("enrolment", "peer.mspConfigPath", enrolment(contact.identity().orElseThrow()), enrolment(files))
+        findings.add(Finding.good("this peer is running and listening at " + contact.address()));
+        compare("enrollment", "peer.mspConfigPath", enrolment(contact.identity().orElseThrow()), enrolment(files))
                 .ifPresent(findings::add);
         files.tls()
                 .flatMap(tls -> compare(
@@ -88,17 +88,17 @@ record OwnEndpointCheck(NodeOptions files, Contact contact) {
             return Optional.empty();
         }
         OwnCertificate running = OwnCertificate.ofChain(use, List.of(inUse));
-        String remedy = "'grapevine node' takes the one that " + key
-                + " names now within half a minute; if it does not, its log says why. Any other program must be"
-                + " restarted.";
+        String remedy = "'grapevine node start' loads the certificate in " + key
+                + " within 30 seconds; if it does not, its log says why. An application that embeds the"
+                + " peer must be restarted.";
         return Optional.of(
                 running.hasExpired(contact.end())
                         ? Finding.wrong(
-                                "this peer runs with an " + use + " certificate that has expired at "
-                                        + running.notAfter() + ", though there is a new one: others refuse it",
+                                "this peer still uses an " + use + " certificate that expired at " + running.notAfter()
+                                        + ", although there is a new one; other nodes refuse it",
                                 key,
                                 remedy)
-                        : Finding.note("this peer still runs with its former " + use + " certificate", key, remedy));
+                        : Finding.note("this peer still uses its previous " + use + " certificate", key, remedy));
     }
 
     /** Why this peer is not found where another call has gone; empty if it is. */
@@ -107,12 +107,12 @@ record OwnEndpointCheck(NodeOptions files, Contact contact) {
             return elsewhere.unreachable();
         }
         if (!elsewhere.identity().equals(contact.identity())) {
-            return Optional.of("something else answers there");
+            return Optional.of("another server responds there");
         }
         String host = Endpoint.parse(elsewhere.address()).value().host();
         return elsewhere.certificates().isEmpty()
                         || ClientChannels.isFor(host, elsewhere.certificates().get(0))
                 ? Optional.empty()
-                : Optional.of("the TLS certificate of this peer is not for " + host);
+                : Optional.of("the TLS certificate of this peer is not valid for " + host);
     }
 }

@@ -27,7 +27,7 @@ public final class BrokenInvariants implements Consumer<Throwable> {
 
     @Override
     public void accept(Throwable failure) {
-        LOG.error("a broken invariant on the node's loop; please report it", failure);
+        LOG.error("Internal error on the event loop; please report this bug", failure);
         count.increment();
         last = new Broken(clock.instant(), failure.toString());
     }

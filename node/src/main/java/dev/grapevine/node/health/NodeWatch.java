@@ -80,14 +80,14 @@ public final class NodeWatch {
     private static FailedCheck expired(OwnCertificate certificate) {
         return new FailedCheck(
                 certificate.use() + " certificate",
-                "has expired at " + certificate.notAfter() + ", others refuse it",
-                "Renew it; 'grapevine node' takes the new one by itself.");
+                "expired at " + certificate.notAfter() + ", so other nodes refuse it",
+                "Renew it; 'grapevine node start' loads the new certificate automatically.");
     }
 
     private static FailedCheck broken(BrokenInvariants.Broken fault) {
         return new FailedCheck(
                 "loop",
-                "has broken an invariant at " + fault.at() + ": " + fault.what(),
-                "Report it with the lines around it in the log, and restart this peer if it does not behave.");
+                "had an internal error at " + fault.at() + ": " + fault.what(),
+                "Report the bug with the surrounding log lines, and restart this peer if it misbehaves.");
     }
 }

@@ -50,14 +50,14 @@ public record OwnCertificate(String use, Instant notAfter) {
     Instant warn(Instant now) {
         if (hasExpired(now)) {
             LOG.error(
-                    "the {} certificate of this node has expired at {}: others refuse it. Renew it; 'grapevine"
-                            + " node' takes the new one by itself",
+                    "Certificate has expired, so other nodes refuse it: certificate={} notAfter={}. Renew"
+                            + " it; 'grapevine node start' loads the new one automatically",
                     use,
                     notAfter);
         } else {
             LOG.warn(
-                    "the {} certificate of this node expires at {}, in {} days. Renew it; 'grapevine node' takes"
-                            + " the new one by itself",
+                    "Certificate expires soon: certificate={} notAfter={} daysLeft={}. Renew it; 'grapevine"
+                            + " node start' loads the new one automatically",
                     use,
                     notAfter,
                     Duration.between(now, notAfter).toDays());

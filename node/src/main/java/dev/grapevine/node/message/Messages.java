@@ -89,8 +89,9 @@ public final class Messages {
      */
     public static ProgramMessage message(String topic, ByteString value) {
         if (topic.length() > MAX_TOPIC || value.size() > MAX_BYTES) {
-            throw new IllegalArgumentException("a topic has at most " + MAX_TOPIC + " characters and a value "
-                    + MAX_BYTES + " bytes, not " + topic.length() + " and " + value.size());
+            throw new IllegalArgumentException(
+                    "a topic may have at most " + MAX_TOPIC + " characters and a value at most " + MAX_BYTES
+                            + " bytes, but they have " + topic.length() + " and " + value.size());
         }
         return ProgramMessage.newBuilder().setTopic(topic).setValue(value).build();
     }
@@ -123,10 +124,11 @@ public final class Messages {
             Duration timeout,
             Consumer<Map<PkiId, Verdict<ByteString>>> done) {
         if (timeout.isNegative() || timeout.compareTo(MAX_TIMEOUT) > 0) {
-            throw new IllegalArgumentException("a question waits " + MAX_TIMEOUT + " at most, not " + timeout);
+            throw new IllegalArgumentException(
+                    "the timeout of a request must be between zero and " + MAX_TIMEOUT + ", not " + timeout);
         }
         if (questions.size() >= MAX_QUESTIONS) {
-            throw new IllegalStateException(MAX_QUESTIONS + " questions are open; wait for an answer to one");
+            throw new IllegalStateException(MAX_QUESTIONS + " requests are in flight; wait for one to complete");
         }
         long number = ports.scheduler().random().nextLong() | 1;
         Question question = new Question(new TreeMap<>(), new ArrayList<>(), new Alarm(ports.scheduler()), done);
@@ -137,7 +139,7 @@ public final class Messages {
                     member,
                     reachable
                             ? Verdict.rejected("no-answer", "has not answered within " + timeout)
-                            : Verdict.rejected("no-member", "is no member any more"));
+                            : Verdict.rejected("no-member", "is no longer a member"));
             if (reachable) {
                 question.silent.add(member);
             }
@@ -200,7 +202,7 @@ public final class Messages {
         Optional<NetworkMember> from = peer(received.sender().pkiId());
         Listener listener = listeners.get(message.getTopic());
         if (message.getTopic().length() > MAX_TOPIC || message.getValue().size() > MAX_BYTES) {
-            ports.reject(received.sender(), "oversized-message", "larger than a program may send");
+            ports.reject(received.sender(), "oversized-message", "the application message exceeds the size limit");
         } else if (looks > 0 && early < MAX_EARLY && isEarly(message, from.isPresent())) {
             early++;
             ports.scheduler().schedule(PAUSE, () -> {
@@ -208,7 +210,7 @@ public final class Messages {
                 hear(message, received, looks - 1);
             });
         } else if (from.isEmpty()) {
-            answer(received, message, Verdict.rejected("stranger", "does not know us as a member, or not yet"));
+            answer(received, message, Verdict.rejected("stranger", "does not know this node as a member yet"));
         } else if (message.getTopic().isEmpty()) {
             answer(received, message, Verdict.accepted(ByteString.EMPTY));
         } else if (listener == null || !listener.waiting.hasRoomFor(from.get().pkiId())) {
@@ -231,15 +233,16 @@ public final class Messages {
 
     private static Verdict<ByteString> refusal(ProgramMessage message, @Nullable Listener listener) {
         return listener == null
-                ? Verdict.rejected("no-listener", "has nobody who listens to '" + message.getTopic() + "'")
-                : Verdict.rejected("busy", "is busy with what others have said");
+                ? Verdict.rejected("no-listener", "has no listener for '" + message.getTopic() + "'")
+                : Verdict.rejected("busy", "is busy: its queue for this topic is full");
     }
 
     private void answer(ReceivedMessage received, ProgramMessage message, Verdict<ByteString> said) {
         Verdict<ByteString> verdict = said.then(value -> value.size() <= MAX_BYTES
                 ? said
                 : Verdict.rejected(
-                        "oversized-answer", "has an answer of " + value.size() + " bytes, which is too much"));
+                        "oversized-answer",
+                        "produced a response of " + value.size() + " bytes, which exceeds the limit"));
         if (!verdict.isAccepted()) {
             ports.drop("message-" + verdict.rejection().reason());
         }
@@ -265,7 +268,9 @@ public final class Messages {
                 from,
                 answer.getFault().isEmpty() && !tooLarge
                         ? Verdict.accepted(answer.getValue())
-                        : Verdict.rejected("refused", tooLarge ? "says too much" : answer.getFault()));
+                        : Verdict.rejected(
+                                "refused",
+                                tooLarge ? "sent a response that exceeds the size limit" : answer.getFault()));
         if (question.silent.isEmpty()) {
             end(answer.getQuestion());
         }

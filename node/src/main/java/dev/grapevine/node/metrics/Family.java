@@ -39,7 +39,11 @@ final class Family {
         }
         if (!full) {
             full = true;
-            LOG.warn("{} has {} series, further ones are counted together", name, MAX_SERIES);
+            LOG.warn(
+                    "Metric has reached its limit of series; further ones are counted as 'other': metric={}"
+                            + " limit={}",
+                    name,
+                    MAX_SERIES);
         }
         return key.merged();
     }

@@ -54,13 +54,13 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     private Reply reply(ChannelHandlerContext client, String method, String path, byte[] body) {
         SslHandler tls = client.pipeline().get(SslHandler.class);
         if (tls != null && pages.isGuarded(path) && !hasCertificate(tls)) {
-            return Reply.json(401, "error", path + " wants a client certificate");
+            return Reply.json(401, "error", path + " requires a client certificate");
         }
         try {
             return pages.answer(method, path, body);
         } catch (RuntimeException e) {
             LOG.warn("{} {} failed", method, path, e);
-            return Reply.json(500, "error", "this failed: " + e);
+            return Reply.json(500, "error", "the request failed: " + e);
         }
     }
 
@@ -85,7 +85,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext client, Throwable failure) {
-        LOG.debug("a request from {} failed", client.channel().remoteAddress(), failure);
+        LOG.debug("Operations request failed: client={}", client.channel().remoteAddress(), failure);
         client.close();
     }
 }

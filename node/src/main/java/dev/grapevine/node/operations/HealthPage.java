@@ -29,7 +29,7 @@ record HealthPage(HealthCheck check) implements Page {
             return List.of(new FailedCheck(
                     "health",
                     "the check itself failed: " + e.getCause(),
-                    "Look for the reason in the log, and restart the node if it lasts."));
+                    "Check the log for the cause, and restart the node if this persists."));
         }
     }
 

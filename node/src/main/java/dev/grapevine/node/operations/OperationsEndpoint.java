@@ -53,7 +53,7 @@ public final class OperationsEndpoint implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess().withConnections(CONNECTIONS),
-                (from, why) -> LOG.debug("cut {} off: {}", from, why));
+                (from, why) -> LOG.debug("Closed an operations connection: client={} reason={}", from, why));
         ChannelFuture bound = new ServerBootstrap()
                 .group(network.group())
                 .channel(network.server())
@@ -82,7 +82,7 @@ public final class OperationsEndpoint implements AutoCloseable {
     public static OperationsEndpoint start(InetSocketAddress address, Optional<OperationsTls> tls, Pages pages)
             throws IOException {
         OperationsEndpoint endpoint = new OperationsEndpoint(address, tls, pages);
-        LOG.info("operations endpoint at {}", endpoint.url());
+        LOG.info("Operations endpoint is listening at {}", endpoint.url());
         return endpoint;
     }
 

@@ -31,7 +31,8 @@ public final class Pages {
             HealthCheck health,
             Optional<PrometheusMeters> meters,
             LogSpec logging) {
-        Page off = (method, body) -> Reply.json(404, "error", "metrics are off; set metrics.provider to prometheus");
+        Page off =
+                (method, body) -> Reply.json(404, "error", "metrics are disabled; set metrics.provider to prometheus");
         return new Pages()
                 .add("/livez", new HealthPage(liveness).readOnly())
                 .add("/healthz", new HealthPage(health).readOnly())
@@ -71,7 +72,10 @@ public final class Pages {
         Entry entry = byPath.get(path);
         return entry != null
                 ? entry.page().answer(method, body)
-                : Reply.json(404, "error", "there are " + String.join(", ", byPath.keySet()) + ", not " + path);
+                : Reply.json(
+                        404,
+                        "error",
+                        "the available routes are " + String.join(", ", byPath.keySet()) + ", not " + path);
     }
 
     /** Shows and changes the log levels, as Fabric's {@code /logspec}. */

@@ -32,7 +32,7 @@ public final class BoundedAnswers {
                 return BoundedRequests.parse(stream, usual.getMessagePrototype());
             } catch (IOException e) {
                 throw Status.INTERNAL
-                        .withDescription("its answer is malformed: " + e.getMessage())
+                        .withDescription("its response is malformed: " + e.getMessage())
                         .withCause(e)
                         .asRuntimeException();
             }

@@ -27,14 +27,15 @@ public final class ListenFailure {
     private static String reason(InetSocketAddress address, String setting, Throwable cause) {
         String host = address.getHostString();
         if (address.isUnresolved()) {
-            return "there is no host " + host + " to listen at; correct " + setting;
+            return "unknown host " + host + " in the listen address; correct " + setting;
         }
         if (!isOfThisMachine(address.getAddress())) {
-            return host + " is no address of this machine to listen at; correct " + setting;
+            return host + " is not an address of this machine; correct " + setting;
         }
         Endpoint wanted = new Endpoint(host, address.getPort());
         return isTaken(address)
-                ? "another program listens at " + wanted + " already; end it, or choose another port in " + setting
+                ? "another process is already listening at " + wanted + "; stop it, or choose another port in "
+                        + setting
                 : "cannot listen at " + wanted + " (" + setting + "): " + Printable.reason(innermost(cause));
     }
 

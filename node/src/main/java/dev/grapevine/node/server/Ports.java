@@ -35,7 +35,7 @@ public final class Ports {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (BindException e) {
-                log.debug("port {} is taken", port, e);
+                log.debug("Port is in use: {}", port, e);
             }
         }
         throw new IOException("no free port from " + FIRST + " to " + (FIRST + COUNT - 1));

@@ -30,8 +30,8 @@ public final class FileIncarnationStore implements IncarnationStore {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException e) {
             throw new IllegalStateException(
-                    file + " should hold the number of the last incarnation; remove it if the "
-                            + "clock of this machine has not been set back since the last run",
+                    file + " does not contain a valid incarnation number; remove it unless this machine's clock has"
+                            + " been set back since the last run",
                     e);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the last incarnation from " + file, e);
@@ -43,7 +43,7 @@ public final class FileIncarnationStore implements IncarnationStore {
         try {
             file.replace(Long.toUnsignedString(incarnation).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot keep the incarnation in " + file, e);
+            throw new UncheckedIOException("cannot save the incarnation in " + file, e);
         }
     }
 }

@@ -27,10 +27,10 @@ public final class FileMembershipSnapshot implements MembershipSnapshotStore {
                     .map(member -> new SavedMember(member.getAlive(), member.getInternalEndpoint()))
                     .toList();
         } catch (InvalidProtocolBufferException e) {
-            log.warn("{} is damaged; starting without remembered peers", file, e);
+            log.warn("The file of known peers is damaged; starting without it: {}", file, e);
             return List.of();
         } catch (IOException e) {
-            log.warn("cannot read {}; starting without remembered peers", file, e);
+            log.warn("Cannot read the file of known peers; starting without it: {}", file, e);
             return List.of();
         }
     }
@@ -46,7 +46,7 @@ public final class FileMembershipSnapshot implements MembershipSnapshotStore {
         try {
             file.replace(saved.build().toByteArray());
         } catch (IOException e) {
-            log.warn("cannot keep the table of peers in {}", file, e);
+            log.warn("Cannot save the known peers: {}", file, e);
         }
     }
 }

@@ -21,8 +21,8 @@ public record FolderFormat(int number) {
         int found = read(folder);
         if (found > number) {
             throw new IOException(folder + " was written by a newer version: its format is " + found
-                    + ", and this version knows those up to " + number
-                    + ". Start the version that wrote it, or give this one another folder; nothing was changed");
+                    + ", and this version supports formats up to " + number
+                    + ". Start the version that wrote it, or use another directory; nothing was changed");
         }
     }
 
@@ -42,8 +42,9 @@ public record FolderFormat(int number) {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new IOException(file + " should hold the number of the folder's format, and does not; remove it if no"
-                    + " newer version has run there");
+            throw new IOException(
+                    file + " does not contain a valid format number; remove it if no newer version has used this"
+                            + " directory");
         }
     }
 

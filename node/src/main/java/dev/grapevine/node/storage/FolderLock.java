@@ -44,12 +44,15 @@ public final class FolderLock implements AutoCloseable {
             long end = System.nanoTime() + patience.toNanos();
             if (tryLock(file) == null) {
                 if (!patience.isZero()) {
-                    log.warn("another process uses {}; waiting up to {} s for its end", folder, patience.toSeconds());
+                    log.warn(
+                            "Data directory is locked by another process: {}; waiting up to {} s",
+                            folder,
+                            patience.toSeconds());
                 }
                 while (tryLock(file) == null) {
                     if (System.nanoTime() - end >= 0 || given.getAsBoolean()) {
-                        throw new IOException("another process uses " + folder
-                                + "; stop it, or give this node a folder of its own (a peer's is peer.fileSystemPath)");
+                        throw new IOException("another process is using " + folder
+                                + "; stop it, or give this node its own directory (peer.fileSystemPath for a peer)");
                     }
                     // The other process gives no signal when it ends.
                     LockSupport.parkNanos(LOOK.toNanos());
@@ -83,7 +86,7 @@ public final class FolderLock implements AutoCloseable {
         try {
             file.close();
         } catch (IOException e) {
-            log.warn("a folder may stay locked until this process ends", e);
+            log.warn("Cannot release the lock; the data directory may stay locked until this process exits", e);
         }
     }
 }

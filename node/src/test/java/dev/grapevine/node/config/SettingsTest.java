@@ -58,7 +58,7 @@ class SettingsTest {
         Settings settings = with("no\0path");
         settings.path("key");
 
-        assertThatThrownBy(settings::requireNoFaults).hasMessageContainingAll("cannot be a path here", "LC_ALL");
+        assertThatThrownBy(settings::requireNoFaults).hasMessageContainingAll("is not a valid path", "LC_ALL");
     }
 
     @Test
@@ -72,7 +72,7 @@ class SettingsTest {
         Settings file = with("on");
         assertThat(file.flag("key", false)).isTrue();
         assertThat(file.warnings())
-                .containsExactly("key is 'on' and counts as true; in Fabric 3 that is false. Write true");
+                .containsExactly("key is 'on' and counts as true, but Fabric v3 reads it as false. Write true");
 
         Settings variable = new Settings(Map.of(), Map.of("CORE_KEY", "yes"), Path.of("core.yaml"));
         assertThat(variable.flag("key", false)).isFalse();
@@ -84,7 +84,7 @@ class SettingsTest {
         Settings settings = new Settings(Map.of("key", "a"), Map.of("CORE_KEY", ""), Path.of("core.yaml"));
 
         assertThat(settings.text("key", "")).isEqualTo("a");
-        assertThat(settings.warnings()).singleElement(STRING).contains("CORE_KEY is empty", "In Fabric 3");
+        assertThat(settings.warnings()).singleElement(STRING).contains("CORE_KEY is empty", "In Fabric v3");
     }
 
     @Test
@@ -108,7 +108,7 @@ class SettingsTest {
     void refusesASlipThatWouldHaveDataKeptElsewhere(String slip) {
         Settings settings = new Settings(Map.of(slip, "data"), Map.of(), Path.of("core.yaml"));
 
-        assertThatThrownBy(settings::requireNoFaults).hasMessageContaining(slip + " means nothing; ");
+        assertThatThrownBy(settings::requireNoFaults).hasMessageContaining(slip + " is not a known key; ");
     }
 
     @Test
@@ -130,6 +130,6 @@ class SettingsTest {
     void aFolderIsNoFileOfSettings(@TempDir Path folder) {
         assertThatThrownBy(() -> Settings.read(folder, Map.of()))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("it is a folder, not a file");
+                .hasMessageContaining("it is a directory, not a file");
     }
 }

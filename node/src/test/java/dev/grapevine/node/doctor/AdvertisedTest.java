@@ -27,7 +27,7 @@ class AdvertisedTest {
         Finding finding = address.judge(1, Optional.empty(), List.of(peer("", ""), peer("", "connection timed out")));
 
         assertThat(finding.isWrong()).isTrue();
-        assertThat(finding.what()).contains("connection timed out").contains("something on the way blocks that port");
+        assertThat(finding.what()).contains("connection timed out").contains("something in between blocks the port");
         assertThat(finding.remedy()).startsWith("Open the port");
     }
 
@@ -47,7 +47,7 @@ class AdvertisedTest {
                 .satisfies(finding -> assertThat(finding.what()).endsWith("no bootstrap peer has tried it"))
                 .satisfies(finding -> assertThat(finding.remedy()).doesNotContain("Grapevine"));
         assertThat(address.judge(0, Optional.empty(), List.of()).what()).endsWith("names no other peer to ask");
-        assertThat(address.judge(0, Optional.of("there is no host peer3"), List.of(plain))
+        assertThat(address.judge(0, Optional.of("unknown host peer3"), List.of(plain))
                         .isWrong())
                 .isTrue();
     }

@@ -90,7 +90,7 @@ class DoctorTest {
         String elsewhere = TestMembers.freeAddress();
         patient.with("peer.gossip.externalEndpoint", elsewhere);
 
-        assertOnlyWrong(whileRunning(), "peer.gossip.externalEndpoint", "does not reach this peer at " + elsewhere);
+        assertOnlyWrong(whileRunning(), "peer.gossip.externalEndpoint", "cannot reach this peer at " + elsewhere);
     }
 
     @Test
@@ -98,14 +98,14 @@ class DoctorTest {
         String blocked = TestMembers.freeAddress();
         patient.with("peer.gossip.endpoint", blocked);
 
-        assertOnlyWrong(whileRunning(), "peer.gossip.endpoint", "does not reach this peer at " + blocked);
+        assertOnlyWrong(whileRunning(), "peer.gossip.endpoint", "cannot reach this peer at " + blocked);
     }
 
     @Test
     void findsAWrongMspId() throws IOException, ConfigurationException {
         patient.with("peer.localMspId", "Org7MSP");
 
-        assertOnlyWrong(whileRunning(), "peer.localMspId", "is of Org1MSP");
+        assertOnlyWrong(whileRunning(), "peer.localMspId", "the MSP ID Org1MSP");
     }
 
     @Test
@@ -117,7 +117,7 @@ class DoctorTest {
                 .filteredOn(Finding::isWrong)
                 .first()
                 .satisfies(finding -> {
-                    assertThat(finding.what()).contains("has expired");
+                    assertThat(finding.what()).contains("expired at");
                     assertThat(finding.key()).isEqualTo("peer.mspConfigPath");
                 });
     }
@@ -132,7 +132,7 @@ class DoctorTest {
             assertThat(patient.examine(bootstrap, Clock.offset(CLOCK, Duration.ofHours(2))))
                     .filteredOn(Finding::isWrong)
                     .anySatisfy(finding -> {
-                        assertThat(finding.what()).contains("runs with an enrolment certificate that has expired");
+                        assertThat(finding.what()).contains("still uses an enrollment certificate that expired");
                         assertThat(finding.key()).isEqualTo("peer.mspConfigPath");
                     });
         }
@@ -150,7 +150,7 @@ class DoctorTest {
                 "peer.tls.rootcert.file",
                 other.folder(other.material().nodes().get(0)).resolve("tls/ca.crt"));
 
-        assertOnlyWrong(whileRunning(), "peer.tls.rootcert.file", "of an authority that this peer does not trust");
+        assertOnlyWrong(whileRunning(), "peer.tls.rootcert.file", "issued by a CA that this peer does not trust");
     }
 
     @Test
@@ -160,7 +160,7 @@ class DoctorTest {
                 "peer.mspConfigPath",
                 namesake.folder(namesake.material().nodes().get(1)).resolve("msp"));
 
-        assertOnlyWrong(whileRunning(), "peer.mspConfigPath", "different authorities");
+        assertOnlyWrong(whileRunning(), "peer.mspConfigPath", "different CAs");
     }
 
     @Test

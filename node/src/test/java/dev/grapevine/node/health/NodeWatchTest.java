@@ -39,7 +39,7 @@ class NodeWatchTest {
 
         FailedCheck failure = only(watch.failures(Optional.empty()));
         assertThat(failure.component()).isEqualTo("server-tls certificate");
-        assertThat(failure.reason()).startsWith("has expired at " + end);
+        assertThat(failure.reason()).startsWith("expired at " + end);
     }
 
     @Test
@@ -50,8 +50,8 @@ class NodeWatchTest {
 
         time.runFor(Duration.ofMinutes(59));
         assertThat(only(watch.failures(invariants.last())).reason())
-                .isEqualTo("has broken an invariant at " + now
-                        + ": java.lang.IllegalStateException: a hole in the buffer");
+                .isEqualTo(
+                        "had an internal error at " + now + ": java.lang.IllegalStateException: a hole in the buffer");
 
         time.runFor(Duration.ofMinutes(2));
         assertThat(watch.failures(invariants.last())).isEmpty();

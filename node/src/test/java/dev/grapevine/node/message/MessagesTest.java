@@ -178,7 +178,7 @@ class MessagesTest {
         PkiId other = flood();
 
         assertThat(heard).hasSizeBetween(200, 260);
-        assertThat(ask(TIMEOUT).get(other).rejection().detail()).isEqualTo("is busy with what others have said");
+        assertThat(ask(TIMEOUT).get(other).rejection().detail()).isEqualTo("is busy: its queue for this topic is full");
 
         heard.forEach(each -> each.answer().accept(Verdict.accepted(ByteString.EMPTY)));
         heard.clear();

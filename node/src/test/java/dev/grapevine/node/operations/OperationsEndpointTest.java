@@ -119,7 +119,7 @@ class OperationsEndpointTest {
 
         assertThat(ask("GET", "/tides", "").body()).isEqualTo("{\"tide\":\"high\"}\n");
         assertThat(ask("GET", "/winds", "").body())
-                .contains("there are /healthz, /livez")
+                .contains("the available routes are /healthz, /livez")
                 .contains("/tides");
     }
 

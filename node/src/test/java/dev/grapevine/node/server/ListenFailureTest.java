@@ -16,13 +16,13 @@ class ListenFailureTest {
             int port = other.getLocalPort();
 
             assertThat(reason(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
-                    .contains("another program listens at ", ":" + port + " already", "another port in --listen");
-            assertThat(reason(new InetSocketAddress(port))).contains("another program listens");
+                    .contains("another process is already listening at ", ":" + port + ";", "another port in --listen");
+            assertThat(reason(new InetSocketAddress(port))).contains("another process is already listening");
         }
         // Reserved for documentation.
         assertThat(reason(new InetSocketAddress(InetAddress.getByName("192.0.2.1"), 7051)))
-                .isEqualTo("192.0.2.1 is no address of this machine to listen at; correct --listen");
-        assertThat(reason(InetSocketAddress.createUnresolved("nohost", 7051))).contains("there is no host nohost");
+                .isEqualTo("192.0.2.1 is not an address of this machine; correct --listen");
+        assertThat(reason(InetSocketAddress.createUnresolved("nohost", 7051))).contains("unknown host nohost");
     }
 
     @Test

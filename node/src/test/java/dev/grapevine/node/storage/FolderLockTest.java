@@ -21,9 +21,9 @@ class FolderLockTest {
     void givesAFolderToOneAtATime() throws IOException {
         try (FolderLock first = FolderLock.take(folder, FORMAT, Duration.ZERO, () -> false)) {
             assertThatThrownBy(() -> FolderLock.take(folder, FORMAT, Duration.ofMillis(1), () -> false))
-                    .hasMessageContaining("another process uses " + folder);
+                    .hasMessageContaining("another process is using " + folder);
             assertThatThrownBy(() -> FolderLock.take(folder, FORMAT, Duration.ofMinutes(1), () -> true))
-                    .hasMessageContaining("another process uses " + folder);
+                    .hasMessageContaining("another process is using " + folder);
         }
 
         FolderLock.take(folder, FORMAT, Duration.ZERO, () -> false).close();
@@ -56,6 +56,6 @@ class FolderLockTest {
         Files.writeString(folder.resolve("format"), "");
 
         assertThatThrownBy(() -> FolderLock.take(folder, FORMAT, Duration.ZERO, () -> false))
-                .hasMessageContaining("should hold the number of the folder's format");
+                .hasMessageContaining("does not contain a valid format number");
     }
 }

@@ -33,7 +33,7 @@ sealed interface DeliverFrame {
             for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
                 DeliverFrame field = field(tag, input);
                 if (field != null && frame != null) {
-                    throw new MalformedMessageException("a DeliverResponse with more than one thing in it");
+                    throw new MalformedMessageException("the DeliverResponse has more than one field");
                 }
                 frame = field == null ? frame : field;
             }

@@ -68,7 +68,7 @@ final class ConfigurationApplier implements ConfigurationGate {
             @Nullable Throwable failure,
             Consumer<Optional<Rejection>> done) {
         if (verdict == null) {
-            log.error("configuration block {} could not be read; trying again", config, failure);
+            log.error("Cannot read a configuration block; retrying: block={}", config, failure);
             again.set(PAUSE, () -> apply(config, done));
         } else if (!verdict.isAccepted()) {
             done.accept(Optional.of(verdict.rejection()));
@@ -88,14 +88,15 @@ final class ConfigurationApplier implements ConfigurationGate {
         steps.forEach(step -> scheduler.attempt(() -> step.accept(settings)));
         scheduler.attempt(peer::revalidateIdentities);
         log.info(
-                "configuration {} of {} is in force: organisations {}, ordering nodes {}",
+                "Applied channel configuration: sequence={} channel={} organisations={} orderers={}",
                 settings.sequence(),
                 settings.channel(),
                 settings.organisations().keySet(),
                 settings.orderers());
         if (!settings.organisations().containsKey(peer.ports().member().self().mspId())) {
             log.error(
-                    "our organisation {} is not in channel {}: nobody there will gossip with us",
+                    "This peer's organisation is not in the channel, so no peer there will gossip with it:"
+                            + " organisation={} channel={}",
                     peer.ports().member().self().mspId(),
                     settings.channel());
         }

@@ -180,7 +180,7 @@ public final class JoinedChannel {
         election.start();
         leaderWatch.start();
         verdicts.start();
-        log.info("joined {} at height {}", id, ledger.height());
+        log.info("Joined channel: channel={} height={}", id, ledger.height());
     }
 
     void stop() {
@@ -197,7 +197,7 @@ public final class JoinedChannel {
         left = true;
         stop();
         gossip.leave();
-        log.info("left {}; its ledger stays at height {}", id, ledger.height());
+        log.info("Left channel; its ledger stays on disk: channel={} height={}", id, ledger.height());
     }
 
     /** A peer is no longer alive. */

@@ -129,7 +129,7 @@ final class VerdictComparison {
         Block own = question.own();
         List<String> differences = own.getHeader().equals(theirs.getHeader())
                 ? ClaimedVerdict.of(theirs).differences(ClaimedVerdict.of(own))
-                : List.of("it has another block of this number");
+                : List.of("it has a different block with this number");
         if (differences.isEmpty()) {
             return;
         }
@@ -143,8 +143,8 @@ final class VerdictComparison {
                         peer)
                 .increment();
         LOG.warn(
-                "channel {}: {} says otherwise of block {} than we have found: {}. 'grapevine ledger compare' finds"
-                        + " the first block that was judged differently",
+                "Validation results differ from another organisation's peer: channel={} peer={} block={}"
+                        + " differences={}. 'grapevine ledger compare' finds the first block that differs",
                 context.channel(),
                 peer,
                 Long.toUnsignedString(own.getHeader().getNumber()),

@@ -61,7 +61,8 @@ public final class ConfiguredTrust implements ChannelTrust {
         return ChannelConfig.ofBlock(block, provider)
                 .then(config -> config.channel().equals(channel)
                         ? Verdict.accepted(config)
-                        : Verdict.rejected("wrong-channel", "this is a configuration of " + config.channel()))
+                        : Verdict.rejected(
+                                "wrong-channel", "this configuration belongs to channel " + config.channel()))
                 .map(config -> enforce(config, block.getHeader().getNumber()));
     }
 

@@ -175,7 +175,7 @@ class GrpcOrdererStreamsTest {
     @Test
     void anEndpointThatCannotBeDialledEndsTheStream() throws Exception {
         open(OrdererTls.oneWay(), new OrdererEndpoint("127.0.0.1:7050", List.of()));
-        assertThat(events.take()).asString().contains("names no TLS authority");
+        assertThat(events.take()).asString().contains("names no TLS CA");
 
         open(
                 OrdererTls.oneWay(),
@@ -183,7 +183,7 @@ class GrpcOrdererStreamsTest {
         assertThat(events.take()).asString().contains("127.0.0.1:7050");
 
         open(OrdererTls.disabled(), new OrdererEndpoint("no_such_orderer:7050", List.of()));
-        assertThat(events.take()).asString().contains("no host is called no_such_orderer");
+        assertThat(events.take()).asString().contains("unknown host no_such_orderer");
 
         open(OrdererTls.disabled(), new OrdererEndpoint("nonsense", List.of()));
         assertThat(events.take()).asString().contains("not host:port");

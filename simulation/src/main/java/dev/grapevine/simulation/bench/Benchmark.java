@@ -8,21 +8,22 @@ import java.util.Optional;
 
 /** The benchmarks by name, with the sizes and rates of the measurements of Fabric's gossip. */
 public enum Benchmark {
-    IDLE("nothing to do for 40 s"),
-    MEMBERSHIP("from the first start until everybody sees everybody"),
+    IDLE("no blocks for 40 s"),
+    MEMBERSHIP("time from the first start until every peer sees all others"),
     DISSEM_1K("blocks of 1 KiB, 10 a second for 30 s"),
     DISSEM_1K_SLOW("blocks of 1 KiB, 1 a second for 50 s"),
     DISSEM_100K("blocks of 100 KiB, 2 a second for 40 s"),
     DISSEM_1M("blocks of 1 MiB, 1, 0.5 or 0.2 a second (up to 4, 16, more peers) for 40 s"),
-    THROUGHPUT_CLOSED("blocks of 100 KiB for 20 s, the next when the slowest is fewer than 10 behind"),
+    THROUGHPUT_CLOSED(
+            "blocks of 100 KiB for 20 s; the next is sent when the slowest peer is fewer than 10" + " behind"),
     THROUGHPUT_OPEN("blocks of 100 KiB for 20 s, --rate a second"),
-    CATCHUP("a newcomer fetches 2,000 blocks of 10 KiB, five times"),
-    CATCHUP_20K("a newcomer fetches 20,000 blocks of 10 KiB, three times"),
+    CATCHUP("a new peer fetches 2,000 blocks of 10 KiB, five times"),
+    CATCHUP_20K("a new peer fetches 20,000 blocks of 10 KiB, three times"),
     FAILURE_CRASH("a peer's connections and port are closed"),
-    FAILURE_BLACKHOLE("a peer answers no more, its connections stay"),
+    FAILURE_BLACKHOLE("a peer stops responding while its connections stay open"),
     LEADER("the elected leader dies"),
     DATA("shared entries of 300 bytes, 10 a second for 30 s"),
-    DATA_100K("100,000 shared entries of 100 bytes: what they cost at rest, and how soon a newcomer has them"),
+    DATA_100K("100,000 shared entries of 100 bytes: their idle cost, and the time for a new peer to" + " get them"),
     ECDSA("signatures and verifications of 256 bytes on one thread");
 
     private static final int KIB = 1024;

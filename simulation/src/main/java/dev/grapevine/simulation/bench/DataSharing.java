@@ -33,7 +33,7 @@ final class DataSharing {
     static Figures spread(BenchSettings settings) throws IOException {
         try (BenchNetwork network = BenchNetwork.of(settings, settings.peers())) {
             network.start(settings.peers());
-            settings.say("everybody sees everybody; " + WARM_UP + " entries to warm up");
+            settings.say("membership is complete; warming up with " + WARM_UP + " entries");
             write(network, WARM_UP, VALUE);
             Waiting.rest(SETTLING);
             Usage.Sum idle = Usage.during(WINDOW, network);
@@ -89,7 +89,7 @@ final class DataSharing {
         int entries = Math.min(MANY, settings.peers() * OF_A_WRITER);
         try (BenchNetwork network = BenchNetwork.of(settings, settings.peers() + NEWCOMERS)) {
             network.start(settings.peers());
-            settings.say("everybody sees everybody; watching it idle without entries");
+            settings.say("membership is complete; measuring idle traffic without entries");
             Waiting.rest(SETTLING);
             Usage.Sum without = Usage.during(WINDOW, network);
             settings.say("writing " + entries + " entries, each peer 100 a second");

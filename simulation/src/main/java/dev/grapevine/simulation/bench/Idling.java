@@ -13,9 +13,9 @@ final class Idling {
     static Figures run(BenchSettings settings) throws IOException {
         try (BenchNetwork network = BenchNetwork.of(settings, settings.peers())) {
             network.start(settings.peers());
-            settings.say("everybody sees everybody; letting it settle for " + SETTLING.toSeconds() + " s");
+            settings.say("membership is complete; letting it settle for " + SETTLING.toSeconds() + " s");
             Waiting.rest(SETTLING);
-            settings.say("watching for " + WINDOW.toSeconds() + " s");
+            settings.say("measuring for " + WINDOW.toSeconds() + " s");
             Usage.Sum used = Usage.during(WINDOW, network);
             return rates(used, settings.peers()).with("noise", used.noise());
         }

@@ -18,7 +18,7 @@ final class Joining {
     static Figures run(BenchSettings settings) throws IOException {
         int few = Math.min(settings.peers(), MOST_WARM_UP_PEERS);
         for (int round = 1; round <= WARM_UPS; round++) {
-            settings.say("a network of " + few + " to warm up, " + round + " of " + WARM_UPS);
+            settings.say("warming up with a network of " + few + " peers, round " + round + " of " + WARM_UPS);
             warmUp(settings.within("warm-up-" + round), few);
         }
         try (BenchNetwork network = BenchNetwork.of(settings, settings.peers())) {

@@ -23,7 +23,7 @@ final class LeaderFailover {
             double first = (System.nanoTime() - start) / NANOS_PER_SECOND;
             Waiting.until(PATIENCE, "full view of the channel", network::isChannelComplete);
             Waiting.until(PATIENCE, "a single leader", () -> leaders(network.peers()) == 1);
-            settings.say("a leader after " + Math.round(first) + " s; it dies soon");
+            settings.say("a leader was elected after " + Math.round(first) + " s; it will be killed shortly");
             Waiting.rest(SETTLING.plusMillis(new Random().nextInt(DECLARATION_MILLIS)));
             BenchPeer leader = network.peers().stream()
                     .filter(BenchPeer::isLeader)

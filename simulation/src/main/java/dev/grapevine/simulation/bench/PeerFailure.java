@@ -20,7 +20,7 @@ final class PeerFailure {
     static Figures run(BenchSettings settings, boolean silently) throws IOException {
         try (BenchNetwork network = BenchNetwork.ofMortals(settings, false)) {
             network.start(settings.peers());
-            settings.say("everybody sees everybody; a peer goes in " + SETTLING.toSeconds() + " s");
+            settings.say("membership is complete; a peer fails in " + SETTLING.toSeconds() + " s");
             Waiting.rest(SETTLING);
             List<BenchPeer> survivors = network.peers().subList(0, settings.peers() - 1);
             BenchPeer lost = network.peers().get(settings.peers() - 1);
@@ -52,7 +52,7 @@ final class PeerFailure {
         while (Arrays.stream(noticed).anyMatch(time -> time == 0)) {
             double now = (System.nanoTime() - start) / NANOS_PER_SECOND;
             if (now > PATIENCE.toSeconds()) {
-                throw new IllegalStateException("a peer that is gone is believed alive after " + PATIENCE);
+                throw new IllegalStateException("a failed peer is still considered alive after " + PATIENCE);
             }
             for (int index = 0; index < noticed.length; index++) {
                 if (noticed[index] == 0 && !survivors.get(index).believesAlive(lost.pkiId())) {

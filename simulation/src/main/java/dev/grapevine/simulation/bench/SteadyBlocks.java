@@ -38,12 +38,12 @@ record SteadyBlocks(int bytes, double rate, int seconds) {
         try (BenchNetwork network = BenchNetwork.of(settings, settings.peers())) {
             network.start(settings.peers());
             int warmUp = warmUpBlocks(settings.peers());
-            settings.say("everybody sees everybody; " + warmUp + " blocks to warm up");
+            settings.say("membership is complete; warming up with " + warmUp + " blocks");
             network.feedClosed(network.make(warmUp, bytes), WARM_UP_WINDOW);
             int count = (int) Math.round(rate * seconds);
             List<Block> blocks = network.make(count, bytes);
             Arrivals arrivals = new Arrivals(network.peers(), warmUp + count + 1);
-            settings.say("letting it settle for " + SETTLING.toSeconds() + " s, then watching it idle");
+            settings.say("letting it settle for " + SETTLING.toSeconds() + " s, then measuring idle cost");
             Waiting.rest(SETTLING);
             Usage.Sum idle = Usage.during(IDLE, network);
             settings.say(count + " blocks in " + seconds + " s");

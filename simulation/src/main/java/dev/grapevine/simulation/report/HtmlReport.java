@@ -97,7 +97,7 @@ public final class HtmlReport {
                 Locale.ROOT,
                 "%,d %speers, seed %d, %d blocks, %d s simulated",
                 outcome.peers(),
-                outcome.baseline() ? "plain Fabric " : "",
+                outcome.baseline() ? "modelled Go " : "",
                 outcome.seed(),
                 outcome.blocks(),
                 outcome.simulated().toSeconds());
@@ -105,7 +105,8 @@ public final class HtmlReport {
 
     private static String verdict(Outcome outcome) {
         if (outcome.isSound()) {
-            return "<p class=\"good\">Every rule held: no fork, no gap, everything delivered, one leader.</p>";
+            return "<p class=\"good\">Every invariant held: no fork, no gap, everything delivered, one"
+                    + " leader.</p>";
         }
         StringBuilder list = new StringBuilder("<ul class=\"bad\">");
         outcome.violations()
@@ -119,16 +120,16 @@ public final class HtmlReport {
         tile(tiles, "%.0f ms", outcome.lastPeer().p50(), "to the last peer, median block");
         tile(tiles, "%.0f ms", outcome.lastPeer().max(), "to the last peer, slowest block");
         tile(tiles, "%.0f ms", outcome.deliver().p50(), "to a peer, median");
-        tile(tiles, "%.0f ms", outcome.deliver().p99(), "to a peer, 99 in 100");
-        tile(tiles, "%.2f", outcome.amplification(), "times each block's bytes are sent for a peer");
-        tile(tiles, "%.2f", outcome.fairness(), "times the mean is sent by the busiest");
+        tile(tiles, "%.0f ms", outcome.deliver().p99(), "to a peer, p99");
+        tile(tiles, "%.2f", outcome.amplification(), "bytes sent per block byte needed");
+        tile(tiles, "%.2f", outcome.fairness(), "busiest peer's traffic relative to the mean");
         tile(tiles, "%.1f KB/s", outcome.idle().bytes() / KILO, "sent by an idle peer");
         tile(tiles, "%.0f", (double) outcome.falseAlarms(), "false alarms");
         if (outcome.detection().n() > 0) {
-            tile(tiles, "%.1f s", outcome.detection().max() / KILO, "until the last took the dead for dead");
+            tile(tiles, "%.1f s", outcome.detection().max() / KILO, "until the last peer detected a failure");
         }
         if (outcome.recovery().n() > 0) {
-            tile(tiles, "%.1f s", outcome.recovery().max() / KILO, "until the last had caught up");
+            tile(tiles, "%.1f s", outcome.recovery().max() / KILO, "until the last peer had caught up");
         }
         return tiles.toString();
     }

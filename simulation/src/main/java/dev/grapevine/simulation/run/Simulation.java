@@ -195,7 +195,7 @@ public final class Simulation {
             for (MspId organisation : organisations) {
                 int leaders = network.leaders(organisation).size();
                 if (leaders != 1) {
-                    violations.add(organisation + " has " + leaders + " leaders after the quiet, not one");
+                    violations.add(organisation + " has " + leaders + " leaders instead of one after the quiet phase");
                 }
             }
             return violations;
@@ -206,12 +206,12 @@ public final class Simulation {
                     .filter(peer -> peer.height() != network.ordered())
                     .toList();
             if (!behind.isEmpty()) {
-                violations.add(
-                        behind.size() + " peers do not have all " + network.ordered() + " blocks after the quiet: "
-                                + behind.stream()
-                                        .limit(NAMED)
-                                        .map(peer -> peer.address() + " has " + peer.height())
-                                        .toList());
+                violations.add(behind.size() + " peers do not have all " + network.ordered()
+                        + " blocks after the quiet phase: "
+                        + behind.stream()
+                                .limit(NAMED)
+                                .map(peer -> peer.address() + " has " + peer.height())
+                                .toList());
             }
         }
     }

@@ -39,8 +39,8 @@ public final class Scenarios {
             String fileName = String.valueOf(file.getFileName());
             return read(fileName.replaceFirst("\\.ya?ml$", ""), ByteString.copyFrom(Files.readAllBytes(file)));
         } catch (IOException e) {
-            throw new ScenarioException("the scenario is '" + nameOrFile
-                    + "', which is no file that can be read; it must be one or one of " + String.join(", ", NAMES));
+            throw new ScenarioException("the scenario '" + nameOrFile
+                    + "' is not a readable file; give a file or one of " + String.join(", ", NAMES));
         }
     }
 

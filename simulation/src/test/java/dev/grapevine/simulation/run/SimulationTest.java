@@ -107,6 +107,6 @@ class SimulationTest {
 
         assertThat(outcome.violations())
                 .anyMatch(violation -> violation.contains("3 peers do not have all"))
-                .anyMatch(violation -> violation.contains("leaders after the quiet, not one"));
+                .anyMatch(violation -> violation.contains("leaders instead of one after the quiet phase"));
     }
 }

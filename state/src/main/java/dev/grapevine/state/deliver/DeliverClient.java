@@ -150,7 +150,7 @@ public final class DeliverClient {
             return;
         }
         if (!currentNodes().equals(nodes)) {
-            log.info("the ordering nodes of {} have changed", channel);
+            log.info("Orderer endpoints changed: channel={}", channel);
             backoff.reset();
             connectNow();
         }
@@ -172,14 +172,14 @@ public final class DeliverClient {
         if (endpoint.isPresent()) {
             open(endpoint.get());
         } else {
-            retryAfter(Failure.trouble("no-orderers", "the channel configuration names no ordering nodes"));
+            retryAfter(Failure.trouble("no-orderers", "the channel configuration names no orderers"));
         }
     }
 
     private void open(OrdererEndpoint endpoint) {
         long next = sink.next();
         ByteString previousHash = follows == next ? lastHash : ByteString.EMPTY;
-        log.debug("asking {} for {} from block {}", endpoint, channel, next);
+        log.debug("Requesting blocks: orderer={} channel={} from={}", endpoint, channel, next);
         metrics.streaming(true);
         session = new BlockStream(
                 channel,
@@ -227,7 +227,11 @@ public final class DeliverClient {
 
     private void onPassed(VerifiedBlock block) {
         if (backoff.failures() > 0 || lastHash.isEmpty()) {
-            log.info("receiving blocks of {} from {}, at {}", channel, source().orElseThrow(), block.number());
+            log.info(
+                    "Receiving blocks from the ordering service: channel={} orderer={} block={}",
+                    channel,
+                    source().orElseThrow(),
+                    block.number());
         }
         follows = block.number() + 1;
         lastHash = block.headerHash();
@@ -256,15 +260,19 @@ public final class DeliverClient {
         boolean isRefusal = failure.kind() == Failure.Kind.REFUSAL;
         if (backoff.failures() == 1) {
             log.warn(
-                    "no blocks of {} for now: {}",
+                    "Cannot pull blocks from the ordering service: channel={} reason={}",
                     channel,
                     isRefusal && nodes.maintenance()
-                            ? "the ordering service is in maintenance mode. They come by themselves when that is over"
+                            ? "the ordering service is in maintenance mode; delivery resumes automatically afterwards"
                             : failure.why());
         } else {
             // Perhaps no ordering node can be reached: the others are dialled no more often than the one for blocks.
             witnesses.stop();
-            log.debug("failure {} in a row: {}; next try in {}", backoff.failures(), failure.why(), wait);
+            log.debug(
+                    "Deliver stream failed again: failures={} reason={} retryIn={}",
+                    backoff.failures(),
+                    failure.why(),
+                    wait);
         }
         next.set(wait, this::connect);
         if (isRefusal && nodes.maintenance()) {
@@ -272,7 +280,8 @@ public final class DeliverClient {
         }
         boolean refused = isRefusal && isRefusedForLong();
         if (backoff.isExhausted() || refused) {
-            log.warn("no blocks of {} from the ordering service for long: {}", channel, failure.why());
+            log.warn(
+                    "Still cannot pull blocks from the ordering service: channel={} reason={}", channel, failure.why());
             onUnreachable.run();
         }
     }

@@ -44,7 +44,7 @@ public record DeliverConfig(
             throw Check.wrong(
                     "peer.deliveryclient.reConnectBackoffThreshold",
                     reconnectBackoffThreshold,
-                    "minimalReconnectInterval (" + minimalReconnectInterval + ") at least");
+                    "at least minimalReconnectInterval (" + minimalReconnectInterval + ")");
         }
         addressOverrides = List.copyOf(addressOverrides);
     }

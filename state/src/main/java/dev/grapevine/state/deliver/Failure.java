@@ -31,7 +31,7 @@ record Failure(Kind kind, Rejection why) {
                 Kind.WITHHOLDING,
                 new Rejection(
                         "blocks-withheld",
-                        "block " + Long.toUnsignedString(number) + " exists, and this ordering node does not send it"));
+                        "block " + Long.toUnsignedString(number) + " exists, but this orderer does not deliver it"));
     }
 
     static Failure badBlock(Rejection why) {
@@ -44,8 +44,9 @@ record Failure(Kind kind, Rejection why) {
         String cause = refused
                 ? "; this peer's certificate is not valid there, or the ordering service is in maintenance mode"
                 : "";
-        Rejection why =
-                new Rejection("status-" + status.getNumber(), "answered " + status + " for channel " + channel + cause);
+        Rejection why = new Rejection(
+                "status-" + status.getNumber(),
+                "the orderer responded with " + status + " for channel " + channel + cause);
         return new Failure(refused ? Kind.REFUSAL : Kind.TROUBLE, why);
     }
 }

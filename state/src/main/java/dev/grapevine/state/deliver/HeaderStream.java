@@ -93,8 +93,8 @@ final class HeaderStream implements OrdererStream.Listener {
     private void take(ByteString block) {
         Optional<BlockHeader> header = BlockHash.headerIn(block);
         if (block.size() > MAX_BYTES || header.filter(this::follows).isEmpty()) {
-            fail(Failure.badBlock(
-                    new Rejection("wrong-header", "no header that follows block " + Long.toUnsignedString(next - 1))));
+            fail(Failure.badBlock(new Rejection(
+                    "wrong-header", "the header does not follow block " + Long.toUnsignedString(next - 1))));
             return;
         }
         newest = new Header(next++, block);
@@ -134,7 +134,7 @@ final class HeaderStream implements OrdererStream.Listener {
             fail(Failure.badBlock(verdict.rejection()));
         } else if (verdict == null || !verdict.value()) {
             fail(Failure.trouble(
-                    "unclear-header", "the header of block " + header.number() + " cannot be checked for now"));
+                    "unclear-header", "the header of block " + header.number() + " cannot be verified yet"));
         } else {
             onExists.accept(header.number());
             goOn();

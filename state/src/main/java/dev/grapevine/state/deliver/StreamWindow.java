@@ -122,7 +122,9 @@ final class StreamWindow {
         } else if (verdict instanceof BlockVerdict.Refused refused) {
             owner.failed(Failure.badBlock(refused.why()));
         } else if (verdict instanceof BlockVerdict.Premature) {
-            owner.failed(Failure.trouble("configuration-not-applied", "a block could not wait for its configuration"));
+            owner.failed(Failure.trouble(
+                    "configuration-not-applied",
+                    "there was no room to hold a block until its configuration is applied"));
         } else {
             slot.verdict = verdict;
             slot.held = false;

@@ -116,7 +116,8 @@ class ConfigurationChangeTest {
                 Await.until(
                         SOON,
                         "the new anchor peer is dialled",
-                        () -> node.log().says("cannot connect to localhost:17999")));
+                        () -> node.log()
+                                .says("Cannot connect to a bootstrap or anchor peer: endpoint=localhost:17999")));
 
         change(ConfigEdits.anchors("Org2", List.of(17251)));
         node.log().mark();

@@ -29,8 +29,8 @@ class DoctorTest {
 
             assertThat(node.doctor())
                     .contains("\"ok\":true")
-                    .contains(bootstrap + " answers and accepts this peer")
-                    .contains("whether others do is not known")
+                    .contains(bootstrap + " responds and accepts this peer")
+                    .contains("whether other peers can is unknown")
                     .contains("A Go peer tells only those who may write to the channel");
         }
     }

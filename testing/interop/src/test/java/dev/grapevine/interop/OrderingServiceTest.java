@@ -122,7 +122,8 @@ class OrderingServiceTest {
                 network.ordering().submit("localhost:17060", 30, 1000);
                 assertThat(wrong.height()).isGreaterThanOrEqualTo(4);
                 GrapevineNode node = network.joinGrapevine(LEADER);
-                Await.until(BOUND, "a bad block is refused", () -> node.log().says("refused from localhost:17060"));
+                Await.until(
+                        BOUND, "a bad block is refused", () -> node.log().says("Rejected input from localhost:17060"));
                 assertThat(node.height()).isEqualTo(1);
 
                 network.ordering().start("orderer");
