@@ -28,12 +28,14 @@ import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disk fails while a peer stores the private data of an endorsement, in a channel that gets no blocks. */
+@Tag("system")
 @EnabledOnOs(OS.LINUX)
 class FullDiskTest {
     private static final ChannelId CHANNEL = new ChannelId("other");
