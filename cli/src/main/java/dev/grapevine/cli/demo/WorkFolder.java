@@ -1,11 +1,10 @@
 package dev.grapevine.cli.demo;
 
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The folder of a command's files: a given folder, or a temporary folder that is removed with its contents. */
@@ -22,10 +21,8 @@ public record WorkFolder(Path path, boolean temporary) implements AutoCloseable 
     @Override
     public void close() {
         if (temporary) {
-            try (Stream<Path> files = Files.walk(path)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
+            try {
+                PrivateFiles.deleteTree(path);
             } catch (IOException e) {
                 throw new CommandFailure("cannot remove the temporary folder " + path, e);
             }

@@ -19,15 +19,14 @@ import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.node.doctor.HandshakeProbe;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /** Calls nodes with the certificates of the peer-to-be, which lie in a temporary folder until the caller is closed. */
@@ -116,13 +115,8 @@ final class Caller implements AutoCloseable {
     }
 
     private synchronized void removeKeys() {
-        if (Files.notExists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            PrivateFiles.deleteTree(folder);
         } catch (IOException e) {
             throw new CommandFailure("cannot remove the copy of the peer's keys in", folder, e);
         }

@@ -1,7 +1,5 @@
 package dev.grapevine.cli.node.init;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
@@ -59,9 +57,7 @@ final class PeerFolder {
         for (String name : files.keySet()) {
             Path top = folder.resolve(Path.of(name).getName(0));
             try {
-                if (Files.exists(top)) {
-                    MoreFiles.deleteRecursively(top, RecursiveDeleteOption.ALLOW_INSECURE);
-                }
+                PrivateFiles.deleteTree(top);
             } catch (IOException e) {
                 failure.addSuppressed(e);
             }
