@@ -22,6 +22,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQuery;
@@ -251,20 +252,15 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
                 : "";
     }
 
-    /** An interest as Fabric prints it, since clients match on the text; without the policies of keys. */
+    /** An interest as Fabric v3.1 prints it, since clients match on the text; without the policies of keys. */
     private static String describe(ChaincodeInterest interest) {
-        StringBuilder text = new StringBuilder();
+        StringJoiner calls = new StringJoiner(" ");
         for (ChaincodeCall call : interest.getChaincodesList()) {
-            text.append(text.isEmpty() ? "" : " ")
-                    .append("chaincodes:<name:\"")
-                    .append(call.getName())
-                    .append("\" ");
-            call.getCollectionNamesList()
-                    .forEach(name ->
-                            text.append("collection_names:\"").append(name).append("\" "));
-            text.append(call.getNoPrivateReads() ? "no_private_reads:true >" : ">");
+            StringJoiner fields = new StringJoiner(" ", "chaincodes:{", "}").add("name:\"" + call.getName() + "\"");
+            call.getCollectionNamesList().forEach(name -> fields.add("collection_names:\"" + name + "\""));
+            calls.add((call.getNoPrivateReads() ? fields.add("no_private_reads:true") : fields).toString());
         }
-        return text.toString();
+        return calls.toString();
     }
 
     private static QueryResult error(String content) {

@@ -78,11 +78,18 @@ record ConfigurationChaincode(ServedChannels channels, ChannelAdministration adm
                     .join(Block.parseFrom(block))
                     .thenApply(joined -> joined.isAccepted()
                             ? success(ByteString.EMPTY)
-                            : error("\"JoinChain\" failed: "
-                                    + joined.rejection().detail()));
+                            : error(notJoined(block, joined.rejection())));
         } catch (InvalidProtocolBufferException e) {
             return completedFuture(error("Failed to reconstruct the genesis block, " + e.getMessage()));
         }
+    }
+
+    /** Scripts that may run twice recognise a joined channel by Fabric's words. */
+    private static String notJoined(ByteString block, Rejection why) {
+        return why.reason().equals("joined-already")
+                ? "cannot create ledger from genesis block: ledger [" + channelOf(block)
+                        + "] already exists with state [ACTIVE]; " + why.detail()
+                : "\"JoinChain\" failed: " + why.detail();
     }
 
     private CompletableFuture<Response> forAdministrators(

@@ -172,7 +172,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
 
     private void requireMember(UnpackedProposal proposal) {
         access.checkMember(proposal.channel(), proposal.creator()).ifPresent(why -> {
-            throw Status.PERMISSION_DENIED
+            throw Status.UNKNOWN
                     .withDescription("error validating proposal: " + why.detail())
                     .asRuntimeException();
         });

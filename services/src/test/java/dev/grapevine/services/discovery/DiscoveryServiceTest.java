@@ -117,7 +117,7 @@ class DiscoveryServiceTest {
                 .isEqualTo("chaincode name in interest cannot be empty");
         assertThat(error(ask("reader", TLS_HASH, endorsers(interest(shop)))))
                 .startsWith(
-                        "failed constructing descriptor for chaincodes:<name:\"shop\" collection_names:\"prices\" >: ");
+                        "failed constructing descriptor for chaincodes:{name:\"shop\" collection_names:\"prices\"}: ");
     }
 
     @Test

@@ -90,8 +90,7 @@ class EndorserServiceTest {
                 new TestProposal("foreigner", "qscc", Arrays.asList(text("GetChainInfo"), text(RecordedLedger.NAME)));
         assertThatThrownBy(() -> send(proposal))
                 .isInstanceOf(StatusRuntimeException.class)
-                .hasMessageContaining("PERMISSION_DENIED")
-                .hasMessageContaining("access denied: channel []");
+                .hasMessageStartingWith("UNKNOWN: error validating proposal: access denied: channel [] creator org ");
 
         proposal.channel.setChannelId(RecordedLedger.NAME);
         assertThat(BlockchainInfo.parseFrom(send(proposal).getPayload()).getHeight())
