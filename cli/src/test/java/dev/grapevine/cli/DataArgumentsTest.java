@@ -47,6 +47,7 @@ class DataArgumentsTest {
             assertThat(parse(command, value, "--json")).endsWith(value);
         }
         assertThat(parse(command, "--", "--json")).endsWith("--json");
+        assertThat(parse(command, "--", "--")).endsWith("--");
     }
 
     @ParameterizedTest

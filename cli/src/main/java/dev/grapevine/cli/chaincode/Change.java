@@ -4,6 +4,7 @@ import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.peer.CollectionConfig;
 import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
@@ -31,6 +32,13 @@ record Change(String setting, String from, String to) {
         settings.put("version", definition.endorsement().getVersion());
         settings.put("policy", Policies.text(definition.validation().getValidationParameter()));
         settings.put("init required", String.valueOf(definition.endorsement().getInitRequired()));
+        if (definition.collections().getConfigCount() > 0) {
+            settings.put(
+                    "collections",
+                    definition.collections().getConfigList().stream()
+                            .map(each -> each.getStaticCollectionConfig().getName())
+                            .collect(Collectors.joining(", ")));
+        }
         for (CollectionConfig each : definition.collections().getConfigList()) {
             StaticCollectionConfig collection = each.getStaticCollectionConfig();
             String name = "collection " + collection.getName() + " ";

@@ -96,7 +96,8 @@ final class DeployCommand implements Runnable {
     private Packed pack(LifecycleClient lifecycle, Deployment deployment) {
         Optional<String> approved = deployment.approvedPackage();
         Optional<ByteString> installed = approved.flatMap(lifecycle::installedPackage);
-        ServiceConnection before = installed.map(ServiceConnection::in).orElse(ServiceConnection.NONE);
+        ServiceConnection before =
+                installed.map(file -> ServiceConnection.in(file, this::warn)).orElse(ServiceConnection.NONE);
         if (service.isEmpty() && installed.isPresent()) {
             return new Packed(approved.orElseThrow(), installed.get(), before, false);
         }
@@ -192,9 +193,12 @@ final class DeployCommand implements Runnable {
     private String chaincode(Packed packed, Optional<LocalChaincode> local, boolean connected) {
         StringBuilder text = new StringBuilder();
         local.ifPresent(started -> {
-            json.put("pid", started.process().pid()).put("log", started.log().toString());
-            text.append("\nthe chaincode runs at " + packed.connection().address() + " as process "
-                    + started.process().pid() + " and writes to " + started.log());
+            List<Long> pids =
+                    started.processes().stream().map(ProcessHandle::pid).toList();
+            pids.forEach(json.put("log", started.log().toString()).putArray("pids")::add);
+            text.append("\nthe chaincode runs at " + packed.connection().address() + " and writes to " + started.log()
+                    + "; to stop it: kill");
+            pids.forEach(pid -> text.append(' ').append(pid));
         });
         if (connected) {
             json.put("connected", true);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A chaincode process that {@code deploy} has started on this machine. It keeps running after {@code deploy} has succeeded. */
@@ -121,10 +122,13 @@ record LocalChaincode(Process process, Path log) {
         }
     }
 
-    /** Stops the process, and those that a wrapper such as npm has started for it. */
+    /** Returns the process and those that it has started. A wrapper such as npx does not pass signals on. */
+    List<ProcessHandle> processes() {
+        return Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
+    }
+
     void stop() {
-        List<ProcessHandle> descendants = process.descendants().toList();
-        process.destroy();
-        descendants.forEach(ProcessHandle::destroy);
+        processes().forEach(ProcessHandle::destroy);
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.Hex;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The strings of a {@code connection.json} as they are written, with their templates. An empty string is a setting that is off. */
 record ServiceConnection(
@@ -24,14 +24,15 @@ record ServiceConnection(
     private static final String FILE = "connection.json";
     private static final int FINGERPRINT_DIGITS = 8;
 
-    /** Reads the connection in a package; {@link #NONE} if the package is not that of a service. */
-    static ServiceConnection in(ByteString packageFile) {
+    /** Reads the connection in a package; {@link #NONE} if it has none or cannot be read, so that a broken package can be replaced. */
+    static ServiceConnection in(ByteString packageFile, Consumer<String> warnings) {
         try {
             Optional<ByteString> file =
                     Archive.find(ChaincodePackage.read(packageFile).code(), FILE);
             return file.isEmpty() ? NONE : read(GoJson.parse(FILE, file.get()));
         } catch (IOException | EndorsementException e) {
-            throw new CommandFailure("the approved package cannot be read", e);
+            warnings.accept("the connection settings of the approved package cannot be read: " + e.getMessage());
+            return NONE;
         }
     }
 

@@ -2,9 +2,13 @@ package dev.grapevine.cli.chaincode;
 
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.node.server.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,10 +24,12 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code chaincode} commands with the files, arguments and habits that users bring from Fabric. */
+@Tag("system")
 class ChaincodeCommandsTest {
     private static final String OWN = "--policy=OR('Org1MSP.peer')";
 
@@ -110,7 +116,7 @@ class ChaincodeCommandsTest {
                         "\n  policy: OR('Org1MSP.peer') -> OR('Org1MSP.peer', 'Org2Msp.peer')\n",
                         "-n shop -v 2.0 --policy",
                         installed)
-                .doesNotContain("version:", "collection prices");
+                .doesNotContain("version:", "collection");
         assertThat(run.err()).contains("Org2Msp is not an MSP ID of channel lab, which has Org1MSP, Org2MSP");
     }
 
@@ -133,7 +139,7 @@ class ChaincodeCommandsTest {
         succeed(org1.run("deploy", "-n", "local", "--address=localhost:" + Ports.free()));
         Path told = directory.resolve("variables");
         String address = "--address=127.0.0.1:" + Ports.free();
-        String script = "echo $CORE_CHAINCODE_ID_NAME $CHAINCODE_SERVER_ADDRESS > \"$0\"; exec sleep 120";
+        String script = "sleep 120 & echo $CORE_CHAINCODE_ID_NAME $CHAINCODE_SERVER_ADDRESS > \"$0\"; wait";
         String[] arguments = {
             "-n", "local", address, "--json", "--log=" + directory.resolve("log"), "--", "sh", "-c", script, "" + told
         };
@@ -145,11 +151,13 @@ class ChaincodeCommandsTest {
         try (ScriptedChaincode local = new ScriptedChaincode(variables[0], Integer.parseInt(variables[1]))) {
             JsonNode deployed = succeed(deploying.join()).json();
 
-            assertThat(ProcessHandle.of(deployed.path("pid").asLong()).map(ProcessHandle::destroy))
-                    .contains(true);
+            assertThat(deployed.path("pids"))
+                    .as("the shell and its child")
+                    .map(pid -> ProcessHandle.of(pid.asLong()).map(ProcessHandle::destroy))
+                    .hasSize(2);
             assertThat(local.streams).hasPositiveValue();
             assertThat(deployed.path("connected").asBoolean()).isTrue();
-            assertThat(succeed(network.org2.run("deploy", arguments)).json().has("pid"))
+            assertThat(succeed(network.org2.run("deploy", arguments)).json().has("pids"))
                     .as("it runs already")
                     .isFalse();
         }
@@ -207,6 +215,18 @@ class ChaincodeCommandsTest {
             System.setOut(stdout);
         }
         assertThat(raw.toByteArray()).isEqualTo(block);
+    }
+
+    @Test
+    void aSecondJoinIsRefusedInFabricsWords() {
+        try (Connection connection = org1.connect()) {
+            PeerClient peer = new PeerClient(connection);
+            ByteString genesis = peer.block("lab", 0).toByteString();
+
+            assertThatThrownBy(() -> peer.join(genesis))
+                    .hasMessageContaining(
+                            "cannot create ledger from genesis block: ledger [lab] already exists with state [ACTIVE]");
+        }
     }
 
     @Test
