@@ -1,0 +1,29 @@
+package dev.grapevine.ledger.query;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.StateEntry;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The keys of one chaincode or one collection at one moment, as a query reads them. Keys and values are plain, and values are as written. */
+public interface Documents {
+    /** The declared indexes, whether or not they are built. */
+    List<IndexDefinition> indexes();
+
+    /** The documents of a span in the order of an index; empty if the index is not built yet. Close it. */
+    Optional<KeyCursor> walk(IndexDefinition index, Span span);
+
+    /** All documents, in any order. Close it. */
+    KeyCursor all();
+
+    /** The entry of a key; null if there is none. */
+    @Nullable
+    StateEntry get(ByteString key);
+
+    /** Is told how a query was executed, once it is closed. */
+    default void executed(QueryExecution execution) {
+        // Only metrics depend on it.
+    }
+}

@@ -1,0 +1,83 @@
+package dev.grapevine.ledger.query;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.StateEntry;
+import org.jspecify.annotations.Nullable;
+
+/** The documents that match a selector, in the order of an index. They are searched in small steps, so that a long search can pause. */
+abstract class Matches implements AutoCloseable {
+    private final Selector selector;
+    private long documentsRead;
+
+    Matches(Selector selector) {
+        this.selector = selector;
+    }
+
+    /** A matching document. */
+    record Match(ByteString key, Height version, Document document) {
+        Match(ByteString key, StateEntry entry) {
+            this(key, entry.version(), new Document(key, entry.value()));
+        }
+
+        /** Without the key, which may be private. */
+        @Override
+        public String toString() {
+            return "match at " + version;
+        }
+    }
+
+    /** Reads at most one document; returns the next match, or null if this step has found none. */
+    abstract @Nullable Match step();
+
+    /** Whether no further step can find a match. */
+    abstract boolean isExhausted();
+
+    /** The memory that the search holds between steps. */
+    abstract long heldBytes();
+
+    @Override
+    public abstract void close();
+
+    /** The document at a cursor if it matches; null otherwise. */
+    final @Nullable Match test(KeyCursor at) {
+        documentsRead++;
+        Match candidate = new Match(at.key(), at.entry());
+        return selector.matches(candidate.document().fields(), new Effort()) ? candidate : null;
+    }
+
+    final long documentsRead() {
+        return documentsRead;
+    }
+
+    /** The matches among documents that come in the right order already. */
+    static Matches among(KeyCursor documents, Selector selector) {
+        return new Matches(selector) {
+            private boolean exhausted;
+
+            @Override
+            @Nullable
+            Match step() {
+                exhausted = !documents.next();
+                return exhausted ? null : test(documents);
+            }
+
+            @Override
+            boolean isExhausted() {
+                return exhausted;
+            }
+
+            @Override
+            long heldBytes() {
+                return documents.heldBytes();
+            }
+
+            @Override
+            public void close() {
+                documents.close();
+            }
+        };
+    }
+}

@@ -1,0 +1,148 @@
+package dev.grapevine.ledger.query;
+
+import dev.grapevine.ledger.document.Json;
+import dev.grapevine.ledger.document.JsonWriter;
+import java.math.BigInteger;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+
+/** What the operators ask of the value of a field. */
+final class ValueTests {
+    private static final List<String> TYPES_BY_RANK =
+            List.of("null", "boolean", "boolean", "number", "string", "array", "object");
+    private static final int ZERO_WIDTH_JOINER = 0x200d;
+
+    private ValueTests() {}
+
+    /** The test of an operator whose argument is a value that the operator {@linkplain Operator#accepts accepts}. */
+    static BiPredicate<Json, Effort> of(Operator operator, Json argument, Comparator<Json> order) {
+        return switch (operator) {
+            case EQ -> (value, effort) -> order.compare(value, argument) == 0;
+            case NE -> (value, effort) -> order.compare(value, argument) != 0;
+            case LT -> (value, effort) -> order.compare(value, argument) < 0;
+            case LTE -> (value, effort) -> order.compare(value, argument) <= 0;
+            case GT -> (value, effort) -> order.compare(value, argument) > 0;
+            case GTE -> (value, effort) -> order.compare(value, argument) >= 0;
+            case IN -> in(elements(argument), order);
+            case NIN -> in(elements(argument), order).negate();
+            case ALL -> all(elements(argument));
+            case EXISTS -> (value, effort) -> argument == Json.Literal.TRUE;
+            case TYPE ->
+                (value, effort) -> TYPES_BY_RANK.get(Collation.rank(value)).equals(text(argument));
+            case SIZE ->
+                (value, effort) -> value instanceof Json.Array array
+                        && argument.equals(new Json.Whole(array.elements().size()));
+            case MOD ->
+                mod((Json.Whole) elements(argument).get(0), (Json.Whole)
+                        elements(argument).get(1));
+            case REGEX -> regex(RegularExpression.compile(text(argument)));
+            case BEGINS_WITH ->
+                (value, effort) -> value instanceof Json.Text text && beginsWith(text.value(), text(argument));
+            case TEXT -> (value, effort) -> true;
+            case AND, OR, NOR, NOT, ELEM_MATCH, ALL_MATCH, KEY_MAP_MATCH ->
+                throw new IllegalArgumentException(operator.text() + " takes selectors");
+        };
+    }
+
+    /** The test of {@code $elemMatch}, {@code $allMatch} or {@code $keyMapMatch}. */
+    static BiPredicate<Json, Effort> inner(Operator operator, Selector inner) {
+        return (value, effort) -> {
+            List<Json> parts = operator == Operator.KEY_MAP_MATCH ? names(value) : elements(value);
+            try {
+                return operator == Operator.ALL_MATCH
+                        ? !parts.isEmpty() && parts.stream().allMatch(part -> inner.matches(part, effort))
+                        : parts.stream().anyMatch(part -> inner.matches(part, effort));
+            } catch (QueryException e) {
+                if (e.isOfCouchDb()) {
+                    // CouchDB catches every error here.
+                    return false;
+                }
+                throw e;
+            }
+        };
+    }
+
+    private static List<Json> elements(Json value) {
+        return value instanceof Json.Array array ? array.elements() : List.of();
+    }
+
+    private static List<Json> names(Json value) {
+        return value instanceof Json.Members members
+                ? members.byName().keySet().stream().<Json>map(Json.Text::new).toList()
+                : List.of();
+    }
+
+    private static String text(Json argument) {
+        return ((Json.Text) argument).value();
+    }
+
+    /** Of an array, one element has to be among the choices; the array as a whole is never compared. */
+    private static BiPredicate<Json, Effort> in(List<Json> choices, Comparator<Json> order) {
+        Set<Json> sorted = new TreeSet<>(order);
+        sorted.addAll(choices);
+        return (value, effort) -> {
+            if (value instanceof Json.Array array) {
+                effort.compare(array.elements().size());
+                return array.elements().stream().anyMatch(sorted::contains);
+            }
+            return sorted.contains(value);
+        };
+    }
+
+    /** Elements have to be identical here, not only equal by the collation. */
+    private static BiPredicate<Json, Effort> all(List<Json> wanted) {
+        Set<Json> identical = new HashSet<>(wanted);
+        // This filter also keeps deeply nested elements away from hashCode, which recurses.
+        Set<Json> similar = new TreeSet<>(Collation::compare);
+        similar.addAll(wanted);
+        return (value, effort) -> {
+            if (wanted.isEmpty() || !(value instanceof Json.Array array)) {
+                return false;
+            }
+            effort.compare(array.elements().size());
+            Set<Json> found =
+                    array.elements().stream().filter(similar::contains).collect(Collectors.toSet());
+            return found.containsAll(identical)
+                    || (wanted.size() == 1
+                            && similar.contains(array)
+                            && JsonWriter.write(wanted.get(0)).equals(JsonWriter.write(array)));
+        };
+    }
+
+    private static BiPredicate<Json, Effort> mod(Json.Whole divisor, Json.Whole remainder) {
+        return (value, effort) -> {
+            if (!(value instanceof Json.Whole whole)) {
+                return false;
+            }
+            if (divisor.value().equals(BigInteger.ZERO)) {
+                throw QueryException.serverError("badarith");
+            }
+            return whole.value().remainder(divisor.value()).equals(remainder.value());
+        };
+    }
+
+    private static BiPredicate<Json, Effort> regex(RegularExpression expression) {
+        return (value, effort) -> value instanceof Json.Text text && expression.isFoundIn(text.value(), effort);
+    }
+
+    /** A prefix that ends inside a grapheme cluster does not count. */
+    private static boolean beginsWith(String text, String prefix) {
+        if (!text.startsWith(prefix)) {
+            return false;
+        }
+        if (prefix.isEmpty() || text.length() == prefix.length()) {
+            return true;
+        }
+        int next = text.codePointAt(prefix.length());
+        int type = Character.getType(next);
+        return next != ZERO_WIDTH_JOINER
+                && type != Character.NON_SPACING_MARK
+                && type != Character.ENCLOSING_MARK
+                && type != Character.COMBINING_SPACING_MARK;
+    }
+}
