@@ -15,6 +15,7 @@ import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
+import dev.grapevine.chaincode.endorse.IndexDeclarations;
 import dev.grapevine.chaincode.endorse.InvokableChaincodes;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.ChaincodePackage;
@@ -102,6 +103,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                 this,
                 new InvokableChaincodes(OWN, channels, this),
                 id -> streams.get(id).ready(),
+                new IndexDeclarations(OWN, this),
                 lifecycle(this),
                 EndorserPorts.SystemChaincodes.NONE,
                 new Invocation.Limits(100_000, new OwnCollection(OWN, 0, 0)),

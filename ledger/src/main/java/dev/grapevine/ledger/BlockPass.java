@@ -18,6 +18,7 @@ import dev.grapevine.ledger.store.ValidatedBlock.HistoryEntry;
 import dev.grapevine.ledger.update.CommitHash;
 import dev.grapevine.ledger.update.CouchDbRules;
 import dev.grapevine.ledger.update.UpdateBuilder;
+import dev.grapevine.ledger.update.Updates;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -135,10 +136,11 @@ final class BlockPass {
     /** The result of the block, once all its transactions have been decided. */
     ValidatedBlock outcome(Block block, Definitions definitions, ByteString previousHash) {
         ByteString filter = codes.toByteString();
+        Updates hashed = database == StateDatabase.COUCHDB ? updates.updates().withCouchDbValues() : updates.updates();
         return new ValidatedBlock(
                 block,
                 filter,
-                number == 0 ? ByteString.EMPTY : CommitHash.of(filter, updates.updates(), previousHash),
+                number == 0 ? ByteString.EMPTY : CommitHash.of(filter, hashed, previousHash),
                 ids,
                 updates.updates(),
                 Expiries.due(number, store, updates.updates()),

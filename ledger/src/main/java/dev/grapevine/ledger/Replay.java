@@ -96,7 +96,8 @@ public final class Replay {
             throw new IllegalStateException("there is no snapshot of a chain without blocks");
         }
         try (StoreView view = store.view()) {
-            return SnapshotWriter.write(folder, validator.rules().config().channel(), LastBlock.of(last), view);
+            return SnapshotWriter.write(
+                    folder, validator.rules().config().channel(), LastBlock.of(last), view, database);
         }
     }
 }

@@ -28,7 +28,7 @@ final class Lifecycle {
     private static final Duration PREDECESSOR = Duration.ofSeconds(60);
 
     /** Of the whole folder, a peer's ledgers included. The number grows with each table that they get. */
-    private static final FolderFormat FORMAT = new FolderFormat(4);
+    private static final FolderFormat FORMAT = new FolderFormat(5);
 
     private static final Logger log = LoggerFactory.getLogger(Lifecycle.class);
 

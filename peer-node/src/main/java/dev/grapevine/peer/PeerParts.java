@@ -6,6 +6,8 @@ import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.index.QuerySettings;
+import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.node.MemberPorts;
 import dev.grapevine.node.NodeOptions;
@@ -13,6 +15,7 @@ import dev.grapevine.node.NodeParts;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.peer.config.CouchDbSettings;
 import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.peer.health.HealthWatch;
 import dev.grapevine.peer.health.PeerHealth;
@@ -102,6 +105,7 @@ final class PeerParts implements NodeParts {
     }
 
     private ValidationSettings validation() {
+        CouchDbSettings couchDb = options.services().couchDb();
         return new ValidationSettings(
                 options.services().stateDatabase(),
                 options.node().provider(),
@@ -109,7 +113,8 @@ final class PeerParts implements NodeParts {
                 new PrivateDataSettings(
                         options.node().identity().mspId(),
                         options.settings().privateData().transientstoreMaxBlockRetention(),
-                        options.settings().privateData().purgedKeyAuditLogging()));
+                        options.settings().privateData().purgedKeyAuditLogging()),
+                new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())));
     }
 
     @Override

@@ -50,6 +50,8 @@ class EarlierVersionsTest {
                 + " 09f969545f19df2acb5f94998e86eef4ad15547d293604199b3529ad40500f88",
         "260ac256, recorded, 10, 9a4486224cf421da8035669cfcf97e2afc5db2128c29d9fbfd610d6a605d43ab,"
                 + " 5281ea1bd169d2a73544d34bf3cbd7bb16ac83b795db7db7532e29ffa3e79fc9",
+        "4ffc1cf2, third, 17, 2806fc0242ad5b1f2c2615f6285f1c131930b81dde592f26520e2241931a12a2,"
+                + " b38b8e24c6045c81e4696db41947bab415bfb7b2035cfbdd5f19b92a3880055b",
     })
     void haveAllThatWasStoredAndGoOn(String version, ChannelId channel, int height, String hash, String commitHash)
             throws Exception {

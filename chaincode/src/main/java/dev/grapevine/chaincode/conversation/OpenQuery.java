@@ -3,6 +3,7 @@ package dev.grapevine.chaincode.conversation;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.QueryResultBytes;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +13,16 @@ import org.jspecify.annotations.Nullable;
  * chaincodes leave equal records on all peers.
  */
 final class OpenQuery implements AutoCloseable {
-    private static final int BATCH = 100;
+    /** The results in one response, unless it is a page. */
+    static final int BATCH = 100;
 
     /** Where results come from. */
     interface Results extends AutoCloseable {
+        /** Searches for the next result until {@code timeIsUp}; returns whether {@link #next} can answer at once. */
+        default boolean search(BooleanSupplier timeIsUp) {
+            return true;
+        }
+
         /** The next result in the form for the chaincode; null if there is none. */
         @Nullable
         ByteString next();
@@ -33,11 +40,14 @@ final class OpenQuery implements AutoCloseable {
     private final MemoryAccount memory;
     private final int limit;
     private final int batch;
-    private List<ByteString> pending = new ArrayList<>();
+    private final List<ByteString> pending = new ArrayList<>();
     private int taken;
 
+    /** For the results of the response that is being filled. */
+    private long chargedForResponse;
+
     /** For the results of the last answer, of which the cursor holds about as many for the next, and for what it holds beyond those. */
-    private long charged;
+    private long chargedBetween;
 
     private OpenQuery(Results results, MemoryAccount memory, int limit, int batch) {
         this.results = results;
@@ -56,40 +66,53 @@ final class OpenQuery implements AutoCloseable {
         return new OpenQuery(results, memory, limit, Integer.MAX_VALUE);
     }
 
-    /** The next results. If more follow, the chaincode asks for them under this id. */
-    QueryResponse.Builder answer(String id) {
-        List<ByteString> batchOfResults = pending;
-        boolean more = false;
-        memory.refund(charged);
-        charged = 0;
-        while (!more && taken < limit) {
+    /** Takes results until the next response is complete, and returns true, or until {@code timeIsUp}. */
+    boolean fill(BooleanSupplier timeIsUp) {
+        memory.refund(chargedBetween);
+        chargedBetween = 0;
+        for (int before = taken; pending.size() <= batch && taken < limit; ) {
+            if ((taken > before && timeIsUp.getAsBoolean()) || !results.search(timeIsUp)) {
+                chargeCursor();
+                return false;
+            }
             ByteString next = results.next();
             if (next == null) {
                 break;
             }
             taken++;
-            charged += memory.charge(next.size());
-            if (batchOfResults.size() == batch) {
-                pending = new ArrayList<>(List.of(next));
-                more = true;
-            } else {
-                batchOfResults.add(next);
-            }
+            chargedForResponse += memory.charge(next.size());
+            pending.add(next);
         }
-        if (more && results.heldBytes() > 0) {
-            charged += memory.charge((int) Math.min(Integer.MAX_VALUE, results.heldBytes()));
+        return true;
+    }
+
+    private void chargeCursor() {
+        if (results.heldBytes() > 0) {
+            chargedBetween += memory.charge((int) Math.min(Integer.MAX_VALUE, results.heldBytes()));
         }
+    }
+
+    /** The results that {@link #fill} has taken. If more follow, the chaincode asks for them under this id. */
+    QueryResponse.Builder answer(String id) {
+        boolean more = pending.size() > batch;
         QueryResponse.Builder answer =
                 QueryResponse.newBuilder().setHasMore(more).setId(id);
-        batchOfResults.forEach(
-                result -> answer.addResults(QueryResultBytes.newBuilder().setResultBytes(result)));
+        List<ByteString> sent = more ? pending.subList(0, batch) : pending;
+        sent.forEach(result -> answer.addResults(QueryResultBytes.newBuilder().setResultBytes(result)));
+        sent.clear();
+        chargedBetween += chargedForResponse;
+        chargedForResponse = 0;
+        if (more) {
+            chargeCursor();
+        }
         return answer;
     }
 
     @Override
     public void close() {
-        memory.refund(charged);
-        charged = 0;
+        memory.refund(chargedForResponse + chargedBetween);
+        chargedForResponse = 0;
+        chargedBetween = 0;
         results.close();
     }
 }

@@ -4,8 +4,11 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.form.ClaimedTime;
 import dev.grapevine.ledger.simulator.RangeScan;
+import dev.grapevine.ledger.simulator.RichQuery;
+import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.KeyCursor;
 import java.util.Iterator;
+import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.ledger.queryresult.KV;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +25,7 @@ final class QueryResults {
                 .toByteString();
     }
 
-    static OpenQuery.Results of(RangeScan range, ByteString namespace, MemoryAccount memory) {
+    static OpenQuery.Results of(RangeScan range, Simulator simulator, ByteString namespace, MemoryAccount memory) {
         return new OpenQuery.Results() {
             @Override
             public @Nullable ByteString next() {
@@ -31,7 +34,7 @@ final class QueryResults {
                 }
                 // The simulator keeps the key for the read set.
                 long unused = memory.charge(range.key().size());
-                return keyAndValue(namespace, range.key(), range.value());
+                return keyAndValue(namespace, range.key(), simulator.rangeValue(range.value()));
             }
 
             @Override
@@ -41,11 +44,40 @@ final class QueryResults {
         };
     }
 
-    static OpenQuery.Results of(KeyCursor keys, ByteString namespace) {
+    static OpenQuery.Results of(RichQuery query, ByteString namespace, MemoryAccount memory) {
+        return new OpenQuery.Results() {
+            @Override
+            public boolean search(BooleanSupplier timeIsUp) {
+                return query.search(timeIsUp);
+            }
+
+            @Override
+            public @Nullable ByteString next() {
+                if (!query.next()) {
+                    return null;
+                }
+                // The simulator keeps the key for the read set.
+                long unused = memory.charge(query.key().size());
+                return keyAndValue(namespace, query.key(), query.value());
+            }
+
+            @Override
+            public long heldBytes() {
+                return query.heldBytes();
+            }
+
+            @Override
+            public void close() {
+                query.close();
+            }
+        };
+    }
+
+    static OpenQuery.Results of(KeyCursor keys, Simulator simulator, ByteString namespace) {
         return new OpenQuery.Results() {
             @Override
             public @Nullable ByteString next() {
-                return keys.next() ? keyAndValue(namespace, keys.key(), keys.value()) : null;
+                return keys.next() ? keyAndValue(namespace, keys.key(), simulator.rangeValue(keys.value())) : null;
             }
 
             @Override

@@ -4,10 +4,16 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.PrivateAccess.Use;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RangeScan;
+import dev.grapevine.ledger.simulator.RetryLaterException;
+import dev.grapevine.ledger.simulator.RichQuery;
 import dev.grapevine.ledger.simulator.Simulator;
+import dev.grapevine.ledger.state.KeyCursor;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.GetHistoryForKey;
 import org.hyperledger.fabric.protos.peer.GetQueryResult;
@@ -17,11 +23,29 @@ import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.QueryResponseMetadata;
 import org.hyperledger.fabric.protos.peer.QueryStateClose;
 import org.hyperledger.fabric.protos.peer.QueryStateNext;
+import org.jspecify.annotations.Nullable;
 
-/** The queries of a chaincode in one transaction: ranges, pages and histories, and what has been fetched of them. */
+/** The queries of a chaincode in one transaction: ranges, JSON queries, pages and histories, and what has been fetched of them. */
 final class StateQueries implements AutoCloseable {
     /** Queries that a transaction may have begun and neither read to their end nor closed. */
     static final int MAX_OPEN = 1_000;
+
+    /** How long a search runs before the transaction's timeout and other transactions get their turn. */
+    private static final Duration TURN = Duration.ofMillis(10);
+
+    /** The rest of the work on a request. */
+    private interface Response {
+        /** Returns null if the time is up first. */
+        @Nullable
+        ByteString complete(BooleanSupplier timeIsUp);
+    }
+
+    /** The bookmark of a page whose results have been taken. */
+    private interface PageEnd {
+        /** Returns null if the time is up first. */
+        @Nullable
+        ByteString bookmark(BooleanSupplier timeIsUp);
+    }
 
     private final Simulator simulator;
     private final ByteString namespace;
@@ -29,6 +53,8 @@ final class StateQueries implements AutoCloseable {
     private final MemoryAccount memory;
     private final PrivateAccess collections;
     private final Map<String, OpenQuery> open = new HashMap<>();
+    /** The request that has paused, and that the conversation repeats before any other. */
+    private @Nullable Response paused;
 
     StateQueries(Invocation invocation, PrivateAccess collections) {
         this.simulator = invocation.simulator();
@@ -40,12 +66,23 @@ final class StateQueries implements AutoCloseable {
 
     /** As {@link StateRequests#answer}. */
     ByteString answer(ChaincodeMessage.Type type, ByteString payload) {
+        Response response = paused == null ? begin(type, payload) : paused;
+        paused = null;
+        long end = System.nanoTime() + TURN.toNanos();
+        ByteString answer = response.complete(() -> System.nanoTime() - end > 0);
+        if (answer == null) {
+            paused = response;
+            throw new RetryLaterException("the query has not finished", CompletableFuture.completedFuture(true));
+        }
+        return answer;
+    }
+
+    private Response begin(ChaincodeMessage.Type type, ByteString payload) {
         return switch (type) {
             case GET_STATE_BY_RANGE -> range(StateRequests.parse(payload, GetStateByRange.getDefaultInstance()));
             case GET_HISTORY_FOR_KEY -> {
                 GetHistoryForKey request = StateRequests.parse(payload, GetHistoryForKey.getDefaultInstance());
-                yield begin(OpenQuery.inBatches(
-                        QueryResults.of(simulator.history(namespace, request.getKeyBytes())), memory, limit));
+                yield inBatches(QueryResults.of(simulator.history(namespace, request.getKeyBytes())), limit);
             }
             case QUERY_STATE_NEXT ->
                 next(StateRequests.parse(payload, QueryStateNext.getDefaultInstance())
@@ -54,75 +91,126 @@ final class StateQueries implements AutoCloseable {
                 String id = StateRequests.parse(payload, QueryStateClose.getDefaultInstance())
                         .getId();
                 close(id);
-                yield QueryResponse.newBuilder().setId(id).build().toByteString();
+                yield timeIsUp -> QueryResponse.newBuilder().setId(id).build().toByteString();
             }
-            case GET_QUERY_RESULT ->
-                throw new EndorsementException((StateRequests.parse(payload, GetQueryResult.getDefaultInstance())
-                                        .getMetadata()
-                                        .isEmpty()
-                                ? "ExecuteQuery"
-                                : "ExecuteQueryWithMetadata")
-                        + " not supported for leveldb");
+            case GET_QUERY_RESULT -> richQuery(StateRequests.parse(payload, GetQueryResult.getDefaultInstance()));
             default -> throw new EndorsementException("no such request: " + type);
         };
     }
 
-    private ByteString range(GetStateByRange request) {
+    private Response range(GetStateByRange request) {
         QueryMetadata page = StateRequests.parse(request.getMetadata(), QueryMetadata.getDefaultInstance());
-        int most = page.getPageSize() > 0 ? Math.min(page.getPageSize(), limit) : limit;
         ByteString start = request.getStartKeyBytes();
         ByteString end = request.getEndKeyBytes();
         if (!request.getCollection().isEmpty()) {
-            return begin(OpenQuery.inBatches(
-                    QueryResults.of(
-                            simulator.scanPrivate(collections.permit(request.getCollection(), Use.READ), start, end),
-                            namespace),
-                    memory,
-                    most));
+            KeyCursor keys = simulator.scanPrivate(collections.permit(request.getCollection(), Use.READ), start, end);
+            return inBatches(QueryResults.of(keys, simulator, namespace), privateLimit(page));
         }
-        if (page.getPageSize() == 0 && page.getBookmark().isEmpty()) {
-            return begin(OpenQuery.inBatches(
-                    QueryResults.of(simulator.scan(namespace, start, end), namespace, memory), memory, most));
+        if (!isPaginated(page)) {
+            return inBatches(
+                    QueryResults.of(simulator.scan(namespace, start, end), simulator, namespace, memory), limit);
         }
-        return page(page.getBookmark().isEmpty() ? start : page.getBookmarkBytes(), end, most);
+        RangeScan range =
+                simulator.scanPage(namespace, page.getBookmark().isEmpty() ? start : page.getBookmarkBytes(), end);
+        return page(
+                QueryResults.of(range, simulator, namespace, memory),
+                page,
+                timeIsUp -> range.bookmark(page.getPageSize()));
     }
 
-    private ByteString page(ByteString start, ByteString end, int size) {
-        RangeScan range = simulator.scanPage(namespace, start, end);
-        try (OpenQuery query = OpenQuery.ofPage(QueryResults.of(range, namespace, memory), memory, size)) {
-            QueryResponse.Builder answer = query.answer(newId());
+    private Response richQuery(GetQueryResult request) {
+        if (!simulator.hasRichQueries()) {
+            throw new EndorsementException(
+                    (request.getMetadata().isEmpty() ? "ExecuteQuery" : "ExecuteQueryWithMetadata")
+                            + " not supported for leveldb");
+        }
+        QueryMetadata page = StateRequests.parse(request.getMetadata(), QueryMetadata.getDefaultInstance());
+        ByteString text = request.getQueryBytes();
+        if (!request.getCollection().isEmpty()) {
+            RichQuery query = simulator.queryPrivate(collections.permit(request.getCollection(), Use.READ), text);
+            return inBatches(QueryResults.of(query, namespace, memory), privateLimit(page));
+        }
+        if (!isPaginated(page)) {
+            return inBatches(QueryResults.of(simulator.query(namespace, text), namespace, memory), limit);
+        }
+        RichQuery query = simulator.queryPage(namespace, text, page.getBookmark(), page.getPageSize());
+        return page(
+                QueryResults.of(query, namespace, memory),
+                page,
+                timeIsUp -> query.finishBatch(timeIsUp) ? ByteString.copyFromUtf8(query.bookmark()) : null);
+    }
+
+    private static boolean isPaginated(QueryMetadata page) {
+        return page.getPageSize() != 0 || !page.getBookmark().isEmpty();
+    }
+
+    private int limit(QueryMetadata page) {
+        return page.getPageSize() > 0 ? Math.min(page.getPageSize(), limit) : limit;
+    }
+
+    /** Private data has no pages. A Go peer applies a page size to the first response, and then forgets it. */
+    private int privateLimit(QueryMetadata page) {
+        return page.getPageSize() > OpenQuery.BATCH ? limit : limit(page);
+    }
+
+    private Response page(OpenQuery.Results results, QueryMetadata page, PageEnd end) {
+        OpenQuery query = OpenQuery.ofPage(results, memory, limit(page));
+        String id = register(query);
+        return closingOnError(id, timeIsUp -> {
+            ByteString bookmark = query.fill(timeIsUp) ? end.bookmark(timeIsUp) : null;
+            if (bookmark == null) {
+                return null;
+            }
+            QueryResponse.Builder answer = query.answer(id);
+            close(id);
             QueryResponseMetadata metadata = QueryResponseMetadata.newBuilder()
                     .setFetchedRecordsCount(answer.getResultsCount())
-                    .setBookmarkBytes(range.bookmark())
+                    .setBookmarkBytes(bookmark)
                     .build();
             return answer.setMetadata(metadata.toByteString()).build().toByteString();
-        }
+        });
     }
 
-    private static String newId() {
-        return UUID.randomUUID().toString();
+    private Response inBatches(OpenQuery.Results results, int most) {
+        return next(register(OpenQuery.inBatches(results, memory, most)));
     }
 
-    private ByteString begin(OpenQuery query) {
-        String id = newId();
+    private String register(OpenQuery query) {
+        String id = UUID.randomUUID().toString();
         open.put(id, query);
         if (open.size() > MAX_OPEN) {
             throw new IllegalStateException("the chaincode has more than " + MAX_OPEN
                     + " queries open in one transaction; close each query that is not read to its end");
         }
-        return next(id);
+        return id;
     }
 
-    private ByteString next(String id) {
+    private Response next(String id) {
         OpenQuery query = open.get(id);
         if (query == null) {
             throw new EndorsementException("query iterator not found");
         }
-        QueryResponse answer = query.answer(id).build();
-        if (!answer.getHasMore()) {
-            close(id);
-        }
-        return answer.toByteString();
+        return closingOnError(id, timeIsUp -> {
+            if (!query.fill(timeIsUp)) {
+                return null;
+            }
+            QueryResponse answer = query.answer(id).build();
+            if (!answer.getHasMore()) {
+                close(id);
+            }
+            return answer.toByteString();
+        });
+    }
+
+    private Response closingOnError(String id, Response response) {
+        return timeIsUp -> {
+            try {
+                return response.complete(timeIsUp);
+            } catch (EndorsementException e) {
+                close(id);
+                throw e;
+            }
+        };
     }
 
     private void close(String id) {

@@ -17,6 +17,7 @@ public record EndorserPorts(
         Access access,
         InvokableChaincodes chaincodes,
         ChaincodeStreams streams,
+        IndexDeclarations indexes,
         LifecycleChaincode lifecycle,
         SystemChaincodes others,
         Invocation.Limits limits,

@@ -111,6 +111,9 @@ final class Execution implements AutoCloseable {
         // A failure, too, is handled on the lane, since the end of the proposal closes the simulator.
         return ports.streams()
                 .open(chaincode.packageId())
+                .thenCombine(
+                        ports.indexes().declare(channel.name(), chaincode, simulator.moment()),
+                        (stream, declared) -> stream)
                 .handleAsync(this::connected, lane)
                 .thenCompose(stream -> {
                     MemoryAccount memory = accounts.computeIfAbsent(stream, ChaincodeStream::newAccount);

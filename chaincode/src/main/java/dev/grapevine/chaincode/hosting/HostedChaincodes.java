@@ -1,7 +1,6 @@
 package dev.grapevine.chaincode.hosting;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
@@ -9,6 +8,7 @@ import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
+import dev.grapevine.chaincode.endorse.IndexDeclarations;
 import dev.grapevine.chaincode.endorse.InvokableChaincodes;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.PackageFolder;
@@ -21,6 +21,7 @@ import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChaincodeStatus;
@@ -34,12 +35,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -53,6 +52,9 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
 
     private static final Logger log = LoggerFactory.getLogger(HostedChaincodes.class);
 
+    /** How long a proposal keeps a thread while others may be waiting for one. */
+    private static final Duration TURN = Duration.ofMillis(10);
+
     /** Every peer of Fabric announces {@code _lifecycle} so. */
     private static final Chaincode LIFECYCLE = Chaincode.newBuilder()
             .setName(DefinitionKeys.LIFECYCLE)
@@ -63,6 +65,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
     private final JoinedChannels channels;
     private final InvokableChaincodes invokable;
     private final ChaincodeRuntime runtime;
+    private final IndexDeclarations indexes;
     private final Endorser endorser;
     private final Executor reviews;
 
@@ -78,16 +81,18 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
                 new PackageFolder(host.storage().resolve("lifecycle").resolve("chaincodes"), this::review);
         invokable = new InvokableChaincodes(mspId, channels, packages);
         runtime = new ChaincodeRuntime(host, packages);
+        indexes = new IndexDeclarations(mspId, packages, runtime::databaseFiles);
         endorser = new Endorser(new EndorserPorts(
                 channels,
                 access,
                 invokable,
                 runtime,
+                indexes,
                 new LifecycleChaincode(mspId, Protocol.V3, runtime.installer(), invokable, access),
                 EndorserPorts.SystemChaincodes.NONE,
                 host.limits(),
                 this::deadline,
-                this::lane,
+                () -> new Lane(host.threads().services(), TURN),
                 host.metrics()));
     }
 
@@ -101,18 +106,6 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
             }
         });
         return () -> timer.complete(false);
-    }
-
-    /** A proposal begins on the thread that has received it, which is a thread of the services already. */
-    private Executor lane() {
-        AtomicBoolean begun = new AtomicBoolean();
-        return MoreExecutors.newSequentialExecutor(task -> {
-            if (begun.getAndSet(true)) {
-                host.threads().services().execute(task);
-            } else {
-                task.run();
-            }
-        });
     }
 
     @Override
@@ -207,6 +200,9 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
             for (EndorsingChannel channel : open) {
                 List<InvokableChaincode> chaincodes = invokable.in(channel);
                 chaincodes.forEach(chaincode -> used.add(chaincode.packageId()));
+                if (!chaincodes.isEmpty()) {
+                    declareIndexes(channel, chaincodes);
+                }
                 List<Chaincode> here = announcement(chaincodes.stream()
                         .filter(chaincode ->
                                 !runtime.status(chaincode.packageId()).buildFailed()));
@@ -218,12 +214,18 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         });
     }
 
-    /**
-     * The index definitions of an installed package, by paths such as {@code statedb/couchdb/indexes/owner.json}: from the directory that its
-     * builder has released, or else from its {@code META-INF}. Waits for the package's build, and fails if that does.
-     */
-    public CompletableFuture<SortedMap<String, ByteString>> databaseFiles(PackageId id) {
-        return runtime.databaseFiles(id);
+    /** Has the indexes built before the first query needs them. A failure here is met again by the chaincode's next transaction. */
+    private void declareIndexes(EndorsingChannel channel, List<InvokableChaincode> chaincodes) {
+        try (LedgerMoment state = channel.moment()) {
+            // The list must be of this very state, or an older package could replace the indexes of a newer one.
+            if (chaincodes.equals(invokable.in(channel)) && state.revision().equals(channel.revision())) {
+                for (InvokableChaincode chaincode : chaincodes) {
+                    CompletableFuture<Boolean> unused = indexes.declare(channel.name(), chaincode, state);
+                }
+            }
+        } catch (IllegalStateException | EndorsementException noState) {
+            log.debug("Indexes are not declared yet: channel={}", channel.name(), noState);
+        }
     }
 
     /** The states of the chaincodes that can be invoked in a channel. */
@@ -237,6 +239,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
                             .setConnected(status.phase() == LaunchStatus.Phase.RUNNING)
                             .setPhase(status.phase().word())
                             .setFault(status.failure())
+                            .addAllInvalidIndexes(indexes.errors(chaincode.packageId()))
                             .build();
                 })
                 .toList();

@@ -24,7 +24,7 @@ public record Installer(InstalledPackages packages, PackageBuilder builder, Dura
                 .exceptionally(failure -> {
                     throw new EndorsementException("could not build chaincode: " + EndorsementException.text(failure));
                 })
-                .thenRun(() -> packages.add(source))
+                .thenRun(() -> store(source))
                 .copy()
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
@@ -33,5 +33,11 @@ public record Installer(InstalledPackages packages, PackageBuilder builder, Dura
                                         + id + " has not finished within chaincode.installTimeout. It goes on, and the"
                                         + " package is installed if it succeeds")
                                 : failure));
+    }
+
+    /** Fabric's response has no place for a warning, so the log reports invalid indexes. */
+    private void store(ChaincodePackage source) {
+        packages.add(source);
+        PackageIndexes.of(source).logErrors(source.id());
     }
 }

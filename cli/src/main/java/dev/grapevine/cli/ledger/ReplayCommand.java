@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.ValueText;
-import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.Replay;
@@ -83,9 +82,6 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (snapshot != null && database == StateDatabase.COUCHDB) {
-            throw new WrongUsage("--snapshot writes what peers with LevelDB write; it does not go with couchdb");
-        }
         try (BlockFiles files = new BlockFiles(blocks)) {
             String summary = privateData == null ? replay(files) : replay(files, new PrivateDataFile(privateData));
             if (!json) {

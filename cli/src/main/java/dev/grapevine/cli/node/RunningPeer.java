@@ -60,6 +60,13 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
         if (!status.getFault().isEmpty()) {
             return Finding.wrong(name + ": " + status.getFault(), "", id);
         }
+        if (status.getInvalidIndexesCount() > 0) {
+            return Finding.wrong(
+                    name + " has invalid index definitions, which are skipped: "
+                            + String.join("; ", status.getInvalidIndexesList()),
+                    "",
+                    "Correct the files and deploy the package again. " + id);
+        }
         return status.getConnected()
                 ? Finding.good(name + " is connected")
                 : Finding.note(name + " is " + status.getPhase(), "", id);

@@ -111,9 +111,6 @@ class ReplayCommandTest {
 
         assertThat(replay("--snapshot", snapshot.toString()).exitCode()).isZero();
         assertThat(snapshot.resolve("_snapshot_signable_metadata.json")).exists();
-        assertThat(replay("--snapshot", snapshot.toString(), "--state-database", "couchdb")
-                        .exitCode())
-                .isEqualTo(2);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.grapevine.laboratory.recording;
 
+import dev.grapevine.ledger.query.Query;
 import java.util.List;
 
 /**
@@ -23,13 +24,25 @@ final class PeerSpecificTexts {
             "error in member org policy: ",
             "access denied: channel [");
 
+    private static final List<String> GO_JSON_ERRORS =
+            List.of("EOF", "unexpected EOF", "invalid character ", "json: cannot unmarshal ", "panic during execution");
+
     private PeerSpecificTexts() {}
 
     static boolean areEqual(String here, String recorded) {
         return here.equals(recorded)
+                || areOfMalformedQuery(here, recorded)
                 || BEGINNINGS.stream()
                         .anyMatch(beginning -> here.contains(beginning)
                                 && closed(here, beginning).equals(closed(recorded, beginning)));
+    }
+
+    /** For a query that is no JSON object, a Go peer passes on its parser's words, which have no fixed beginning. */
+    private static boolean areOfMalformedQuery(String here, String recorded) {
+        int start = here.indexOf(Query.MALFORMED);
+        return start >= 0
+                && recorded.startsWith(here.substring(0, start))
+                && GO_JSON_ERRORS.stream().anyMatch(error -> recorded.startsWith(error, start));
     }
 
     private static String closed(String text, String beginning) {

@@ -12,15 +12,19 @@ import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.index.ChannelIndexes;
+import dev.grapevine.ledger.privatedata.TransactionSets;
+import dev.grapevine.ledger.pvtstore.ReplayedPrivateData;
+import dev.grapevine.ledger.simulator.DocumentState;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,11 +32,13 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
+import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 
@@ -41,21 +47,27 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
     private record Key(ByteString chaincode, ByteString key) {}
 
     private final Iterator<Block> blocks;
-    private final RecordedPrivateData privateData;
+    private final Map<Height, TxPvtReadWriteSet> sets;
+    private final ReplayedPrivateData privateData;
+    private final ChannelIndexes indexes;
     private final RocksStateStore store;
     private final Replay replay;
     private final Map<Key, Deque<KeyModification>> history = new HashMap<>();
 
     /** @param blocks from the genesis block on */
-    RecordedChannel(ChannelId name, Iterator<Block> blocks, RecordedPrivateData privateData) {
+    RecordedChannel(ChannelId name, Iterator<Block> blocks, Recording recording) {
         this.blocks = blocks;
-        this.privateData = privateData;
+        this.sets = recording.privateData(name.name());
+        Recording.Settings settings = recording.settings();
         try {
-            this.store = RocksStateStore.temporary(name);
+            this.privateData = new ReplayedPrivateData(name);
         } catch (IOException e) {
             throw new CommandFailure("cannot keep the state of " + name, e);
         }
-        this.replay = new Replay(store, StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+        this.store = privateData.store();
+        this.indexes =
+                new ChannelIndexes(name, store, settings.database(), settings.queries(), Meters.NONE, Runnable::run);
+        this.replay = new Replay(store, settings.database(), SignatureProvider.fastest(), ForkJoinPool.commonPool());
     }
 
     /** Commits blocks until there are so many. */
@@ -68,11 +80,12 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
     private void committed(ValidatedBlock block) {
         for (int index = 0; index < block.codes().size(); index++) {
             if (block.codes().byteAt(index) == TxValidationCode.VALID_VALUE) {
-                remember(block.block().getData().getData(index), new Height(block.number(), index));
-                privateData.apply(new Height(block.number(), index));
+                Height place = new Height(block.number(), index);
+                remember(block.block().getData().getData(index), place);
+                TransactionSets.split(place, sets.getOrDefault(place, TxPvtReadWriteSet.getDefaultInstance()))
+                        .forEach((set, bytes) -> privateData.offer(set, bytes, replay.config()));
             }
         }
-        privateData.follow(store);
     }
 
     private void remember(ByteString envelope, Height place) {
@@ -109,7 +122,7 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
 
     @Override
     public LedgerMoment moment() {
-        return new Moment();
+        return new Moment(store.moment(snapshot -> indexes.readers(snapshot, privateData.values(snapshot))));
     }
 
     @Override
@@ -117,41 +130,52 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
         store.close();
     }
 
-    /** The ledger as it is: no block is committed while a proposal is played. */
+    /** A moment of the temporary state, which stores no blocks and therefore cannot read a history. */
     private final class Moment implements LedgerMoment {
+        private final LedgerMoment stored;
+
+        Moment(LedgerMoment stored) {
+            this.stored = stored;
+        }
+
+        @Override
+        public Optional<DocumentState> documents() {
+            return stored.documents();
+        }
+
         @Override
         public @Nullable StateEntry get(Space space, ByteString key) {
-            return store.get(space, key);
+            return stored.get(space, key);
         }
 
         @Override
         public @Nullable Height version(Space space, ByteString key) {
-            return store.version(space, key);
+            return stored.version(space, key);
         }
 
         @Override
         public KeyCursor scan(ByteString namespace, ByteString start, ByteString end) {
-            return store.scan(namespace, start, end);
+            return stored.scan(namespace, start, end);
         }
 
         @Override
         public boolean hasMetadata(ByteString namespace) {
-            return store.hasMetadata(namespace);
+            return stored.hasMetadata(namespace);
         }
 
         @Override
         public long height() {
-            return store.savepoint().height();
+            return stored.height();
         }
 
         @Override
         public @Nullable StateEntry privateValue(Space collection, ByteString key) {
-            return privateData.get(collection, key);
+            return stored.privateValue(collection, key);
         }
 
         @Override
         public KeyCursor scanPrivate(Space collection, ByteString start, ByteString end) {
-            return privateData.scan(collection, start, end);
+            return stored.scanPrivate(collection, start, end);
         }
 
         @Override
@@ -162,7 +186,7 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
 
         @Override
         public void close() {
-            // The store is closed with the channel.
+            stored.close();
         }
     }
 }

@@ -13,6 +13,7 @@ import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Endorser;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
+import dev.grapevine.chaincode.endorse.IndexDeclarations;
 import dev.grapevine.chaincode.endorse.InvokableChaincodes;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.ChaincodePackage;
@@ -45,7 +46,6 @@ import org.hyperledger.fabric.protos.peer.SignedProposal;
 /** The production classes in the place of a recorded peer, with the settings it had. */
 final class RecordedPeer {
     private static final String ORGANISATION = "Org1MSP";
-    private static final int QUERY_RESULTS = 2_700;
 
     /** The recorded packages leave a digit of their port to each peer. */
     private static final TemplateValues TEMPLATE_VALUES = TemplateValues.ofStrings(Map.of("slot", "1"));
@@ -61,7 +61,11 @@ final class RecordedPeer {
     private Response recorded = Response.getDefaultInstance();
 
     /** @param channels with their genesis blocks at least */
-    RecordedPeer(Map<String, RecordedChannel> channels, Protocol protocol, RecordedConversation conversation) {
+    RecordedPeer(
+            Map<String, RecordedChannel> channels,
+            Protocol protocol,
+            int totalQueryLimit,
+            RecordedConversation conversation) {
         this.channels = channels;
         this.conversation = conversation;
         this.trust = trust(channels.values().iterator().next().config());
@@ -76,9 +80,10 @@ final class RecordedPeer {
                 rights,
                 chaincodes,
                 conversation::open,
+                new IndexDeclarations(ORGANISATION, packages),
                 new LifecycleChaincode(ORGANISATION, protocol, installer, chaincodes, rights),
                 call -> TAKEN_OVER.contains(call.chaincode()) ? Optional.of(recorded) : Optional.empty(),
-                new Invocation.Limits(QUERY_RESULTS, new OwnCollection(ORGANISATION, 0, 0)),
+                new Invocation.Limits(totalQueryLimit, new OwnCollection(ORGANISATION, 0, 0)),
                 over -> {
                     deadlines.add(over);
                     return () -> deadlines.remove(over);

@@ -7,11 +7,15 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.ledger.index.QuerySettings;
+import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.StateDatabase;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
@@ -24,6 +28,7 @@ import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
 /** A folder with what peers have endorsed: {@code cases.zip} has a file for each release, with a line of JSON for each proposal. */
 final class Recording implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int TOTAL_QUERY_LIMIT = 2_700;
 
     private final Path folder;
     private final ZipFile cases;
@@ -35,6 +40,28 @@ final class Recording implements AutoCloseable {
         } catch (IOException e) {
             throw new CommandFailure("cannot read cases.zip in " + folder + ", which should be a recording", e);
         }
+    }
+
+    /** The settings of the recorded peers that show in their answers. */
+    record Settings(StateDatabase database, int totalQueryLimit, QuerySettings queries) {}
+
+    /** A recording without {@code settings.json} is of peers with LevelDB. */
+    Settings settings() {
+        Path file = folder.resolve("settings.json");
+        JsonNode json;
+        try {
+            json = Files.exists(file) ? JSON.readTree(file.toFile()) : JSON.createObjectNode();
+        } catch (IOException e) {
+            throw new CommandFailure("cannot read " + file, e);
+        }
+        return new Settings(
+                json.path("stateDatabase").asText().equalsIgnoreCase("CouchDB")
+                        ? StateDatabase.COUCHDB
+                        : StateDatabase.LEVELDB,
+                json.path("totalQueryLimit").asInt(TOTAL_QUERY_LIMIT),
+                new QuerySettings(
+                        json.path("internalQueryLimit").asInt(QuerySettings.DEFAULT_BATCH_SIZE),
+                        new ReadCache(json.path("cacheSize").asInt(QuerySettings.DEFAULT_CACHE_MEGABYTES))));
     }
 
     /** The blocks of a channel. */
@@ -67,7 +94,7 @@ final class Recording implements AutoCloseable {
     }
 
     /** What the recorded peer kept of the private data of a channel. */
-    RecordedPrivateData privateData(String channel) {
+    Map<Height, TxPvtReadWriteSet> privateData(String channel) {
         Map<Height, TxPvtReadWriteSet> sets = new HashMap<>();
         lines("private-data.jsonl", line -> {
             if (line.path("channel").asText().equals(channel)) {
@@ -78,7 +105,7 @@ final class Recording implements AutoCloseable {
                         parse(bytes(line.path("data")), TxPvtReadWriteSet.getDefaultInstance()));
             }
         });
-        return new RecordedPrivateData(sets);
+        return sets;
     }
 
     /** The bytes in a field; none if it is missing. */

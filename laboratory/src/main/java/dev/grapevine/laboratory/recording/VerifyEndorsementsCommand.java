@@ -81,15 +81,14 @@ public final class VerifyEndorsementsCommand implements Callable<Integer> {
         try (Recording recording = new Recording(folder);
                 BlockFiles lab = new BlockFiles(recording.blocks("blocks.zip"));
                 BlockFiles other = new BlockFiles(recording.blocks("blocks-other.zip"));
-                RecordedChannel labChannel =
-                        new RecordedChannel(new ChannelId("lab"), lab, recording.privateData("lab"));
-                RecordedChannel otherChannel =
-                        new RecordedChannel(new ChannelId("other"), other, recording.privateData("other"))) {
+                RecordedChannel labChannel = new RecordedChannel(new ChannelId("lab"), lab, recording);
+                RecordedChannel otherChannel = new RecordedChannel(new ChannelId("other"), other, recording)) {
             labChannel.advance(1);
             otherChannel.advance(1);
             RecordedPeer peer = new RecordedPeer(
                     new TreeMap<>(Map.of("lab", labChannel, "other", otherChannel)),
                     each.protocol,
+                    recording.settings().totalQueryLimit(),
                     new RecordedConversation(each.protocol, registered(recording, each)));
             recording.lines(each + ".jsonl", line -> compare(peer, line));
         }

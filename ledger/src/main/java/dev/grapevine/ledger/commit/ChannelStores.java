@@ -1,8 +1,10 @@
 package dev.grapevine.ledger.commit;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.index.ChannelIndexes;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
+import dev.grapevine.ledger.rocks.OnDemandThread;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param privateTables null if the peer stores no private data
  */
-record ChannelStores(RocksStateStore state, @Nullable PrivateTables privateTables) {
+record ChannelStores(RocksStateStore state, @Nullable PrivateTables privateTables, ChannelIndexes indexes) {
     static ChannelStores open(
             ChannelId channel, BlockStore chain, ValidationSettings settings, Meters meters, Supplier<Instant> clock) {
         RocksStateStore state = new RocksStateStore(chain);
@@ -26,6 +28,13 @@ record ChannelStores(RocksStateStore state, @Nullable PrivateTables privateTable
             privateTables = new PrivateTables(channel, state, privateData, meters, clock);
             state.register(privateTables);
         }
-        return new ChannelStores(state, privateTables);
+        ChannelIndexes indexes = new ChannelIndexes(
+                channel,
+                state,
+                settings.database(),
+                settings.queries(),
+                meters,
+                OnDemandThread.named("ledger-indexes-" + channel));
+        return new ChannelStores(state, privateTables, indexes);
     }
 }

@@ -8,9 +8,9 @@ import dev.grapevine.ledger.blockstore.Tip;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
+import dev.grapevine.ledger.index.ChannelIndexes;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.store.ValidatedBlock;
@@ -46,7 +46,6 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final @Nullable Validation validation;
     private final @Nullable SnapshotRequests snapshots;
     private final @Nullable ChannelPrivateData privateData;
-    private final StateDatabase database;
     private final Committer committer;
     private final Meters.Gauge heightGauge;
     private final Meters.Gauge validatedHeight;
@@ -78,7 +77,6 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.validation = settings == null
                 ? null
                 : new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
-        this.database = settings == null ? StateDatabase.LEVELDB : settings.database();
         this.privateData = validation == null ? null : validation.privateData(chain::height, loop, readers);
         this.snapshots =
                 validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
@@ -112,6 +110,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
             throw e;
         }
         ledger.committer.start();
+        ledger.indexes().ifPresent(ChannelIndexes::resume);
         return ledger;
     }
 
@@ -283,7 +282,14 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      */
     public LedgerMoment moment() {
         return currentState()
-                .moment(snapshot -> privateData == null ? PrivateValues.NONE : privateData.values(snapshot), database);
+                .moment(snapshot -> indexes()
+                        .orElseThrow()
+                        .readers(snapshot, privateData == null ? PrivateValues.NONE : privateData.values(snapshot)));
+    }
+
+    /** The indexes of the channel; empty for a ledger that does not validate. */
+    public Optional<ChannelIndexes> indexes() {
+        return Optional.ofNullable(validation).map(Validation::indexes);
     }
 
     /** The world state, for readers that may block; empty for a ledger that does not validate. */
@@ -365,6 +371,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        indexes().ifPresent(ChannelIndexes::close);
         privateData().ifPresent(ChannelPrivateData::close);
         store.close();
         loop.execute(() -> changeListeners.forEach(Runnable::run));

@@ -13,6 +13,7 @@ import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.ledger.index.ChannelIndexes;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
@@ -60,6 +61,7 @@ final class Validation implements BlockWriter {
     private final ValidationSettings settings;
     private final @Nullable PrivateTables privateTables;
     private final RocksStateStore state;
+    private final ChannelIndexes indexes;
     private final ClaimComparison claims;
     private final TransactionCounts counts;
     private final Consumer<List<ValidatedBlock>> listener;
@@ -88,6 +90,7 @@ final class Validation implements BlockWriter {
         ChannelStores stores = ChannelStores.open(channel, chain, settings, meters, clock);
         this.state = stores.state();
         this.privateTables = stores.privateTables();
+        this.indexes = stores.indexes();
         this.listener = listener;
         this.judged = chain.judgedHeight();
         this.validator = begin();
@@ -131,6 +134,10 @@ final class Validation implements BlockWriter {
                 number, chain.block(number).orElseThrow(() -> chain.damaged("block " + number + " is missing", null)));
     }
 
+    ChannelIndexes indexes() {
+        return indexes;
+    }
+
     ChannelState channelState() {
         return new ChannelState(state, () -> obstacle);
     }
@@ -160,7 +167,7 @@ final class Validation implements BlockWriter {
      * @param folder where requests are kept
      */
     SnapshotRequests snapshots(SnapshotExport export, Path folder) {
-        return new SnapshotRequests(channel, chain, state, export, folder);
+        return new SnapshotRequests(channel, settings.database(), chain, state, export, folder);
     }
 
     /**

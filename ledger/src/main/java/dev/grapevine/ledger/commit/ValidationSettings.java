@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.commit;
 
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import java.util.concurrent.Executor;
@@ -13,12 +14,23 @@ import org.jspecify.annotations.Nullable;
  * @param provider what signatures are checked with
  * @param workers where they are checked: this is most of the work
  * @param privateData how private data is kept; null for not at all
+ * @param queries counts only with CouchDB
  */
 public record ValidationSettings(
         StateDatabase database,
         SignatureProvider provider,
         Executor workers,
-        @Nullable PrivateDataSettings privateData) {
+        @Nullable PrivateDataSettings privateData,
+        QuerySettings queries) {
+    /** With Fabric's defaults for queries. */
+    public ValidationSettings(
+            StateDatabase database,
+            SignatureProvider provider,
+            Executor workers,
+            @Nullable PrivateDataSettings privateData) {
+        this(database, provider, workers, privateData, QuerySettings.defaults());
+    }
+
     /** For a ledger without private data. */
     public ValidationSettings(StateDatabase database, SignatureProvider provider, Executor workers) {
         this(database, provider, workers, null);

@@ -2,15 +2,16 @@ package dev.grapevine.ledger.export;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.DatabaseCopy;
+import dev.grapevine.ledger.rocks.OnDemandThread;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.SnapshotWriter;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -20,20 +21,14 @@ import org.slf4j.LoggerFactory;
 /** Writes the snapshots of all channels, one after the other, out of copies of their databases: nobody waits for it. */
 public final class SnapshotExport implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotExport.class);
-    private static final int IDLE_SECONDS = 10;
+    private static final int STOP_SECONDS = 10;
 
     private final SnapshotFolders folders;
     private final ThreadPoolExecutor writer;
 
     public SnapshotExport(SnapshotFolders folders) {
         this.folders = folders;
-        this.writer =
-                new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "ledger-snapshots");
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        writer.allowCoreThreadTimeOut(true);
+        this.writer = OnDemandThread.named("ledger-snapshots");
     }
 
     boolean isWritten(ChannelId channel, long block) {
@@ -46,11 +41,11 @@ public final class SnapshotExport implements AutoCloseable {
      * @param copy the database of the channel as it was after the block
      * @param done told when there is nothing left to do, the snapshot being written or impossible to write
      */
-    void write(ChannelId channel, long block, Path copy, Runnable done) {
+    void write(ChannelId channel, StateDatabase database, long block, Path copy, Runnable done) {
         try {
             writer.execute(() -> {
                 if (Files.exists(copy)) {
-                    export(channel, block, copy);
+                    export(channel, database, block, copy);
                 }
                 if (!writer.isShutdown()) {
                     done.run();
@@ -61,10 +56,10 @@ public final class SnapshotExport implements AutoCloseable {
         }
     }
 
-    private void export(ChannelId channel, long block, Path copy) {
+    private void export(ChannelId channel, StateDatabase database, long block, Path copy) {
         try {
             DatabaseCopy.complete(copy);
-            Path written = write(channel, block, copy);
+            Path written = write(channel, database, block, copy);
             LOG.info("the snapshot of {} after block {} is in {}", channel, block, written);
         } catch (IOException | RuntimeException e) {
             if (writer.isShutdown()) {
@@ -80,7 +75,7 @@ public final class SnapshotExport implements AutoCloseable {
         }
     }
 
-    private Path write(ChannelId channel, long block, Path copy) throws IOException {
+    private Path write(ChannelId channel, StateDatabase database, long block, Path copy) throws IOException {
         try (BlockStore chain = BlockStore.open(channel, copy);
                 StoreView view = new RocksStateStore(chain).view()) {
             long height = view.savepoint().height();
@@ -89,7 +84,7 @@ public final class SnapshotExport implements AutoCloseable {
                 throw new IOException("the copy of the ledger holds the state after block " + (height - 1));
             }
             LastBlock last = chain.lastBlock(block);
-            return folders.write(channel, block, folder -> SnapshotWriter.write(folder, channel, last, view));
+            return folders.write(channel, block, folder -> SnapshotWriter.write(folder, channel, last, view, database));
         }
     }
 
@@ -98,7 +93,7 @@ public final class SnapshotExport implements AutoCloseable {
     public void close() {
         writer.shutdownNow();
         try {
-            if (!writer.awaitTermination(IDLE_SECONDS, TimeUnit.SECONDS)) {
+            if (!writer.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
                 LOG.warn("a snapshot is still being written");
             }
         } catch (InterruptedException e) {

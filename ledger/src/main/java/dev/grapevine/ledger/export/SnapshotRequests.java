@@ -2,6 +2,7 @@ package dev.grapevine.ledger.export;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
@@ -32,6 +33,7 @@ public final class SnapshotRequests {
     private static final int MAX_PENDING = 1000;
 
     private final ChannelId channel;
+    private final StateDatabase database;
     private final BlockStore chain;
     private final RocksStateStore state;
     private final SnapshotExport export;
@@ -40,8 +42,14 @@ public final class SnapshotRequests {
 
     /** @param folder where requests are kept, on the same disk as the chain */
     public SnapshotRequests(
-            ChannelId channel, BlockStore chain, RocksStateStore state, SnapshotExport export, Path folder) {
+            ChannelId channel,
+            StateDatabase database,
+            BlockStore chain,
+            RocksStateStore state,
+            SnapshotExport export,
+            Path folder) {
         this.channel = channel;
+        this.database = database;
         this.chain = chain;
         this.state = state;
         this.export = export;
@@ -106,6 +114,7 @@ public final class SnapshotRequests {
     private void export(long block) {
         export.write(
                 channel,
+                database,
                 block,
                 copy(block),
                 () -> state.betweenCommits(() -> {

@@ -75,7 +75,8 @@ final class Erasure implements AutoCloseable {
         if (awaitReaders()) {
             tables.chain.writeFiles(open -> {
                 open.flush();
-                for (Table table : List.of(Table.TRANSIENT, Table.PRIVATE_SETS, Table.PRIVATE_KEYS)) {
+                for (Table table :
+                        List.of(Table.TRANSIENT, Table.PRIVATE_SETS, Table.PRIVATE_KEYS, Table.PRIVATE_INDEXES)) {
                     open.db().compactRange(open.of(table), null, null, compaction);
                 }
             });

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** The keys and values of the tables of private data. */
-final class PrivateRows {
+public final class PrivateRows {
     /** The value of a mention where a key was purged: no earlier set may bring the key back. */
     static final byte[] PURGED = {1};
 
@@ -115,12 +115,12 @@ final class PrivateRows {
     }
 
     /** The plain key of such a row. */
-    static ByteString keyOf(byte[] row) {
+    public static ByteString keyOf(byte[] row) {
         return ByteString.copyFrom(row, Integer.BYTES, ByteBuffer.wrap(row).getInt());
     }
 
     /** The value of such a row. */
-    static ByteString valueOf(byte[] row) {
+    public static ByteString valueOf(byte[] row) {
         int start = Integer.BYTES + ByteBuffer.wrap(row).getInt();
         return ByteString.copyFrom(row, start, row.length - start);
     }

@@ -10,7 +10,9 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.ledger.statedb.StateSnapshot;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -59,6 +61,11 @@ public final class ReplayedPrivateData implements AutoCloseable {
     /** The state to commit blocks to. */
     public RocksStateStore store() {
         return store;
+    }
+
+    /** The private values of a snapshot of the state. Nobody pulls missing values here, so no read waits for one. */
+    public PrivateValues values(StateSnapshot snapshot) {
+        return new StoredPrivateValues(tables, snapshot, Long.MAX_VALUE);
     }
 
     /** Takes a set of a committed block; false if the set does not match the hashes of a valid transaction. */

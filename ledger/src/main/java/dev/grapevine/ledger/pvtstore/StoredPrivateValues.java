@@ -51,9 +51,14 @@ final class StoredPrivateValues implements PrivateValues {
     private final Set<SetId> awaited = new HashSet<>();
 
     StoredPrivateValues(PrivateTables tables, StateSnapshot snapshot) {
+        this(tables, snapshot, tables.now().minus(FRESH).getEpochSecond());
+    }
+
+    /** @param freshSince the second from which on missing write sets are waited for */
+    StoredPrivateValues(PrivateTables tables, StateSnapshot snapshot, long freshSince) {
         this.tables = tables;
         this.snapshot = snapshot;
-        this.freshSince = tables.now().minus(FRESH).getEpochSecond();
+        this.freshSince = freshSince;
     }
 
     /** The entry of a private key with its plain value; empty if the key does not exist or the snapshot lacks its value. */
@@ -144,11 +149,23 @@ final class StoredPrivateValues implements PrivateValues {
     }
 
     @Override
-    public KeyCursor scan(Space collection, ByteString start, ByteString end) {
+    public void requireNotPurged(Space collection, KeyedEntry found) {
+        StateEntry unused = unlessPurged(collection, Sha256.of(found.key()), found.entry());
+    }
+
+    @Override
+    public List<KeyedEntry> arrivedLate(Space collection) {
         List<SetId> missing = freshlyMissing(collection);
         await(missing);
+        return missing.stream().flatMap(set -> entries(set, key -> true)).toList();
+    }
+
+    @Override
+    public KeyCursor scan(Space collection, ByteString start, ByteString end) {
         PrivateRange range = new PrivateRange(this, snapshot, collection, start, end);
-        missing.forEach(set -> entries(set, range::covers).forEach(range::addLate));
+        arrivedLate(collection).stream()
+                .filter(entry -> range.covers(entry.key()))
+                .forEach(range::addLate);
         return range;
     }
 

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.query;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,11 @@ public interface Documents {
     /** The entry of a key; null if there is none. */
     @Nullable
     StateEntry get(ByteString key);
+
+    /** Is asked before a result is served; throws an {@link IllegalStateException} if its key has been purged since the moment. */
+    default void requireNotPurged(KeyedEntry result) {
+        // Public keys are never purged.
+    }
 
     /** Is told how a query was executed, once it is closed. */
     default void executed(QueryExecution execution) {

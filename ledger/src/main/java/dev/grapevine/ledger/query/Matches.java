@@ -2,7 +2,6 @@ package dev.grapevine.ledger.query;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
-import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.StateEntry;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +16,15 @@ abstract class Matches implements AutoCloseable {
     }
 
     /** A matching document. */
-    record Match(ByteString key, Height version, Document document) {
+    record Match(ByteString key, StateEntry entry, Document document) {
         Match(ByteString key, StateEntry entry) {
-            this(key, entry.version(), new Document(key, entry.value()));
+            this(key, entry, new Document(key, entry.value()));
         }
 
         /** Without the key, which may be private. */
         @Override
         public String toString() {
-            return "match at " + version;
+            return "match at " + entry.version();
         }
     }
 

@@ -7,6 +7,7 @@ import dev.grapevine.ledger.query.Matches.Match;
 import dev.grapevine.ledger.query.QueryExecution.Access;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.KeyedEntry;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -127,8 +128,12 @@ public final class QueryCursor implements AutoCloseable {
         search(() -> false);
         current = upcoming;
         upcoming = null;
-        results += current == null ? 0 : 1;
-        return current != null;
+        if (current == null) {
+            return false;
+        }
+        documents.requireNotPurged(new KeyedEntry(current.key(), current.entry()));
+        results++;
+        return true;
     }
 
     public ByteString key() {
@@ -136,7 +141,7 @@ public final class QueryCursor implements AutoCloseable {
     }
 
     public Height version() {
-        return Objects.requireNonNull(current).version();
+        return Objects.requireNonNull(current).entry().version();
     }
 
     /** The value in normal form, or its projection. */

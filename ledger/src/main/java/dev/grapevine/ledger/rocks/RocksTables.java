@@ -14,6 +14,7 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactionStyle;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Filter;
@@ -83,6 +84,14 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setMemtableWholeKeyFiltering(true)
             .setTableFormatConfig(cached().setFilterPolicy(filter));
 
+    /**
+     * For a table whose keys must not reach the manifest, which has the first and the last key of every file. With one level, a compaction never
+     * splits its output, so every file begins and ends with the two rows that each write of this table includes.
+     */
+    private final ColumnFamilyOptions unsplit = new ColumnFamilyOptions(small)
+            .setCompactionStyle(CompactionStyle.UNIVERSAL)
+            .setNumLevels(1);
+
     private final ColumnFamilyOptions large = new ColumnFamilyOptions()
             .setWriteBufferSize(32 * MIB)
             .setArenaBlockSize(ARENA_BLOCK)
@@ -132,6 +141,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         return switch (table) {
             case BLOCKS -> large;
             case STATE, IDS, PRIVATE_KEYS, PRIVATE_SETS, PRIVATE_MISSING, TRANSIENT -> keyed;
+            case PRIVATE_INDEXES -> unsplit;
             default -> small;
         };
     }
@@ -265,6 +275,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         options.close();
         small.close();
         keyed.close();
+        unsplit.close();
         large.close();
         filter.close();
     }

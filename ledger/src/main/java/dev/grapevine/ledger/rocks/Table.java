@@ -32,7 +32,11 @@ public enum Table {
     /** Sets by the block that removes them; no values. */
     PRIVATE_EXPIRIES("private-expiries"),
     /** Sets that this peer should have and lacks, by their places. */
-    PRIVATE_MISSING("private-missing");
+    PRIVATE_MISSING("private-missing"),
+    /** The entries of the indexes of public keys. */
+    INDEXES("indexes"),
+    /** The entries of the indexes of collections. This is the only table whose keys hold private data. */
+    PRIVATE_INDEXES("private-indexes");
 
     /** The places of transaction ids, in folders of format 1. */
     private static final byte[] OBSOLETE = "transactions".getBytes(StandardCharsets.UTF_8);

@@ -55,7 +55,7 @@ public final class TableRows {
     }
 
     /** The first key after all keys that begin so; empty if there is none. */
-    private static byte[] successor(byte[] start) {
+    public static byte[] successor(byte[] start) {
         int length = start.length;
         while (length > 0 && start[length - 1] == (byte) 0xff) {
             length--;

@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import java.util.Iterator;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +23,9 @@ public interface LedgerMoment extends WorldState, AutoCloseable {
         return height();
     }
 
-    /** The state database that the channel's Go peers use. Reads and queries are answered as that database answers them. */
-    default StateDatabase database() {
-        return StateDatabase.LEVELDB;
+    /** The state as CouchDB would offer it; empty if the channel's Go peers use LevelDB. */
+    default Optional<DocumentState> documents() {
+        return Optional.empty();
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.simulator;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.conflict.MerkleSummary;
 import dev.grapevine.ledger.conflict.ReadSequence;
+import dev.grapevine.ledger.document.JsonWriter;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.state.KeyCursor;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.QueryReads;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.QueryReadsMerkleSummary;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.RangeQueryInfo;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A query over consecutive public keys. Every result that is taken from it is recorded, whether or not the chaincode ever gets it; the keys
@@ -22,11 +24,13 @@ public final class RangeScan implements AutoCloseable {
     private final KeyCursor keys;
     private final ByteString start;
     private final ByteString end;
+    private final @Nullable DocumentState couchDb;
     private final List<KeyAccess.Read> reads = new ArrayList<>();
     private boolean exhausted;
     private boolean closed;
 
-    RangeScan(KeyCursor keys, ByteString start, ByteString end) {
+    RangeScan(KeyCursor keys, ByteString start, ByteString end, @Nullable DocumentState couchDb) {
+        this.couchDb = couchDb;
         this.keys = keys;
         this.start = start;
         this.end = end;
@@ -50,9 +54,25 @@ public final class RangeScan implements AutoCloseable {
         return keys.entry().value();
     }
 
-    /** The key where a next page would begin; empty if there is none. Nothing more can be taken afterwards, and this result is not recorded. */
-    public ByteString bookmark() {
-        return !exhausted && keys.next() ? keys.key() : ByteString.EMPTY;
+    /**
+     * The key where a next page would begin. If there is none, LevelDB gives nothing and CouchDB the end of the range, escaped as in JSON. Nothing
+     * more can be taken afterwards, and no further result is recorded.
+     *
+     * @param pageSize as the chaincode has asked for; no limit unless it is positive
+     */
+    public ByteString bookmark(int pageSize) {
+        if (couchDb == null) {
+            return !exhausted && keys.next() ? keys.key() : ByteString.EMPTY;
+        }
+        // Where totalQueryLimit has cut the page short, the bookmark stands behind the batch that was fetched from
+        // CouchDB.
+        long batch = couchDb.batchSize();
+        long fetched = Math.min((reads.size() + batch - 1) / batch * batch, pageSize > 0 ? pageSize : Long.MAX_VALUE);
+        boolean more = !exhausted;
+        for (long position = reads.size(); more && position <= fetched; position++) {
+            more = keys.next();
+        }
+        return more ? keys.key() : ByteString.copyFromUtf8(JsonWriter.escape(end.toStringUtf8()));
     }
 
     /** Queries with equal names are recorded once. */

@@ -2,16 +2,17 @@ package dev.grapevine.ledger.simulator;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.update.CouchDbRules;
 import dev.grapevine.proto.Sha256;
 import java.util.Iterator;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.NsPvtReadWriteSet;
@@ -32,6 +33,9 @@ public final class Simulator implements AutoCloseable {
     public static final String NOT_AVAILABLE = "private data matching public hash version is not available";
 
     private final LedgerMoment moment;
+    /** Null if the channel's Go peers use LevelDB. */
+    private final @Nullable DocumentState couchDb;
+
     private final String transactionId;
     private final NavigableMap<ByteString, NamespaceRecord> namespaces = new TreeMap<>(KeyOrder.BYTES);
 
@@ -42,6 +46,7 @@ public final class Simulator implements AutoCloseable {
     /** @param moment closed with this */
     public Simulator(LedgerMoment moment, String transactionId) {
         this.moment = moment;
+        this.couchDb = moment.documents().orElse(null);
         this.transactionId = transactionId;
     }
 
@@ -63,7 +68,18 @@ public final class Simulator implements AutoCloseable {
         requireStorable(key);
         StateEntry entry = moment.get(Space.ofPublic(namespace), key);
         of(namespace).publicKeys().read(key, entry == null ? null : entry.version());
-        return entry;
+        return entry == null
+                ? null
+                : new StateEntry(readByKey(Space.ofPublic(namespace), key, entry), entry.metadata(), entry.version());
+    }
+
+    private ByteString readByKey(Space space, ByteString key, StateEntry entry) {
+        return couchDb == null ? entry.value() : couchDb.readByKey(space, key, entry);
+    }
+
+    /** The form in which a range returns a value. */
+    public ByteString rangeValue(ByteString stored) {
+        return couchDb == null ? stored : Document.normalForm(stored);
     }
 
     /** The value of a public key; empty if there is none. */
@@ -93,7 +109,7 @@ public final class Simulator implements AutoCloseable {
         }
         readHash(collection, key);
         of(collection).readValue();
-        return value == null ? ByteString.EMPTY : value.value();
+        return value == null ? ByteString.EMPTY : readByKey(collection, key, value);
     }
 
     /** The whole error for a private value that this peer lacks. */
@@ -110,12 +126,14 @@ public final class Simulator implements AutoCloseable {
     /** Writes a public key; an empty value deletes it. */
     public void put(ByteString namespace, ByteString key, ByteString value) {
         beginWrite(key, value);
+        lookForPolicy(namespace, key);
         of(namespace).publicKeys().write(key, new KeyRecord.Write(value, false));
     }
 
     /** Replaces all metadata of a public key by one entry. */
     public void putMetadata(ByteString namespace, ByteString key, KVMetadataEntry entry) {
         beginWrite(key, ByteString.EMPTY);
+        lookForPolicy(namespace, key);
         of(namespace).publicKeys().writeMetadata(key, entry);
     }
 
@@ -147,7 +165,7 @@ public final class Simulator implements AutoCloseable {
         // As in Fabric, a write that is refused below counts as a write.
         hasWritten = true;
         requireStorable(key);
-        if (isCouchDb()) {
+        if (couchDb != null) {
             CouchDbRules.valueRefusal(value).ifPresent(Simulator::refuse);
         }
     }
@@ -157,13 +175,18 @@ public final class Simulator implements AutoCloseable {
      * endorser for this check.
      */
     public void requireStorable(ByteString key) {
-        if (isCouchDb()) {
+        if (couchDb != null) {
             CouchDbRules.keyRefusal(key).ifPresent(Simulator::refuse);
         }
     }
 
-    private boolean isCouchDb() {
-        return moment.database() == StateDatabase.COUCHDB;
+    /** A Go peer reads a key that is written, to find its endorsement policy. That brings the key into its cache. */
+    private void lookForPolicy(ByteString namespace, ByteString key) {
+        Space space = Space.ofPublic(namespace);
+        StateEntry entry = couchDb != null && moment.hasMetadata(namespace) ? moment.get(space, key) : null;
+        if (entry != null) {
+            readByKey(space, key, entry);
+        }
     }
 
     private static void refuse(String why) {
@@ -185,23 +208,63 @@ public final class Simulator implements AutoCloseable {
 
     /** The public keys of a chaincode from {@code start} on, up to and without {@code end}, which may be empty for the last. */
     public RangeScan scan(ByteString namespace, ByteString start, ByteString end) {
-        RangeScan range = new RangeScan(moment.scan(namespace, start, end), start, end);
+        RangeScan range = new RangeScan(moment.scan(namespace, start, end), start, end, couchDb);
         of(namespace).add(range);
         return range;
     }
 
     /** As {@link #scan}, for one page of the results. */
     public RangeScan scanPage(ByteString namespace, ByteString start, ByteString end) {
+        beginPage();
+        return scan(namespace, start, end);
+    }
+
+    private void beginPage() {
         requireNoWrites("Paginated queries are");
         hasPaged = true;
-        return scan(namespace, start, end);
     }
 
     /** The private keys of a collection that this peer has. Nothing is recorded. Close it. */
     public KeyCursor scanPrivate(Space collection, ByteString start, ByteString end) {
+        beginPrivateQuery();
+        return moment.scanPrivate(collection, start, end);
+    }
+
+    private void beginPrivateQuery() {
         requireNoWrites("Queries on pvt data is");
         hasQueriedPrivateKeys = true;
-        return moment.scanPrivate(collection, start, end);
+    }
+
+    /** Whether JSON queries can be made, as they can only where the Go peers use CouchDB. */
+    public boolean hasRichQueries() {
+        return couchDb != null;
+    }
+
+    /** A JSON query over the public keys of a chaincode. Close it. */
+    public RichQuery query(ByteString namespace, ByteString text) {
+        return query(namespace, text, "", 0);
+    }
+
+    /** As {@link #query}, for one page of the results. */
+    public RichQuery queryPage(ByteString namespace, ByteString text, String bookmark, int pageSize) {
+        beginPage();
+        return query(namespace, text, bookmark, pageSize);
+    }
+
+    private RichQuery query(ByteString namespace, ByteString text, String bookmark, int pageSize) {
+        return new RichQuery(
+                Objects.requireNonNull(couchDb),
+                Space.ofPublic(namespace),
+                text,
+                bookmark,
+                pageSize,
+                (key, version) -> of(namespace).publicKeys().read(key, version));
+    }
+
+    /** A JSON query over the private keys of a collection that this peer has. Nothing is recorded. Close it. */
+    public RichQuery queryPrivate(Space collection, ByteString text) {
+        beginPrivateQuery();
+        return new RichQuery(Objects.requireNonNull(couchDb), collection, text, "", 0, (key, version) -> {});
     }
 
     /** The changes to a public key, the newest first. Nothing is recorded. */

@@ -1,8 +1,10 @@
 package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.ChannelId;
@@ -16,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes the files of a snapshot as a Go peer with LevelDB writes them, byte for byte. */
+/** Writes the files of a snapshot as a Go peer writes them, byte for byte. */
 public final class SnapshotWriter {
     static final String SIGNABLE = "_snapshot_signable_metadata.json";
     static final String ADDITIONAL = "_snapshot_additional_metadata.json";
@@ -27,14 +29,21 @@ public final class SnapshotWriter {
 
     private SnapshotWriter() {}
 
+    /** Writes the snapshot of a peer with LevelDB. */
+    public static String write(Path folder, ChannelId channel, LastBlock last, StoreView view) throws IOException {
+        return write(folder, channel, last, view, StateDatabase.LEVELDB);
+    }
+
     /**
-     * Writes a snapshot.
+     * Writes a snapshot. That of a peer with CouchDB has its values in normal form, and its hashes in another order.
      *
      * @param folder is created if need be, and must not hold a snapshot
      * @param last the last block that is worked into {@code view}
      * @return the hash that stands for the whole snapshot, in hexadecimal
      */
-    public static String write(Path folder, ChannelId channel, LastBlock last, StoreView view) throws IOException {
+    public static String write(Path folder, ChannelId channel, LastBlock last, StoreView view, StateDatabase database)
+            throws IOException {
+        boolean couchDb = database == StateDatabase.COUCHDB;
         Files.createDirectories(folder);
         Map<String, String> hashes = new TreeMap<>();
         try (DataFile ids = new DataFile(folder, TRANSACTION_IDS);
@@ -44,8 +53,8 @@ public final class SnapshotWriter {
             ids.finish(false, hashes);
             collections.finish(false, hashes);
         }
-        writeState(folder, view, hashes);
-        String signable = signable(channel, last, hashes);
+        writeState(folder, view, couchDb, hashes);
+        String signable = signable(channel, last, hashes, couchDb ? "CouchDB" : "SimpleKeyValueDB");
         String hash = Hex.of(Sha256.of(ByteString.copyFromUtf8(signable)));
         write(folder.resolve(SIGNABLE), signable);
         write(folder.resolve(ADDITIONAL), """
@@ -62,22 +71,32 @@ public final class SnapshotWriter {
         Files.writeString(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
     }
 
-    private static void writeState(Path folder, StoreView view, Map<String, String> files) throws IOException {
+    private static void writeState(Path folder, StoreView view, boolean couchDb, Map<String, String> files)
+            throws IOException {
         try (DataFile open = new DataFile(folder, PUBLIC_STATE);
-                DataFile hashed = new DataFile(folder, HASHES)) {
+                DataFile hashed = new DataFile(folder, HASHES);
+                Base64Order reordered = new Base64Order(folder, hashed)) {
             view.entries(next -> {
-                boolean isPublic = Space.ofQualifiedName(next.space()).isPublic();
-                (isPublic ? open : hashed).add(next.space(), record(next.key(), next.entry()));
+                ByteString value = next.entry().value();
+                if (Space.ofQualifiedName(next.space()).isPublic()) {
+                    open.add(next.space(), record(next, couchDb ? Document.normalForm(value) : value));
+                } else if (couchDb) {
+                    reordered.add(next.space(), next.key(), record(next, value));
+                } else {
+                    hashed.add(next.space(), record(next, value));
+                }
             });
+            reordered.finish();
             open.finish(true, files);
             hashed.finish(true, files);
         }
     }
 
     /** A message of bytes: key, value, metadata, version. */
-    private static ByteString record(ByteString key, StateEntry entry) {
-        return field(1, key)
-                .concat(field(2, entry.value()))
+    private static ByteString record(StoreView.StateRecord row, ByteString value) {
+        StateEntry entry = row.entry();
+        return field(1, row.key())
+                .concat(field(2, value))
                 .concat(field(3, entry.metadata()))
                 .concat(field(4, entry.version().toBytes()));
     }
@@ -86,7 +105,7 @@ public final class SnapshotWriter {
         return value.isEmpty() ? value : Fields.serialise(number, value);
     }
 
-    private static String signable(ChannelId channel, LastBlock last, Map<String, String> files) {
+    private static String signable(ChannelId channel, LastBlock last, Map<String, String> files, String database) {
         return """
             {
                 "channel_name": "%s",
@@ -96,7 +115,7 @@ public final class SnapshotWriter {
                 "snapshot_files_raw_hashes": {
             %s
                 },
-                "state_db_type": "SimpleKeyValueDB"
+                "state_db_type": "%s"
             }\
             """.formatted(
                         channel,
@@ -105,6 +124,7 @@ public final class SnapshotWriter {
                         Hex.of(last.previousHash()),
                         files.entrySet().stream()
                                 .map(file -> "        \"" + file.getKey() + "\": \"" + file.getValue() + "\"")
-                                .collect(Collectors.joining(",\n")));
+                                .collect(Collectors.joining(",\n")),
+                        database);
     }
 }

@@ -8,7 +8,6 @@ import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.ledger.store.StoreView;
@@ -86,10 +85,10 @@ public final class ChannelState {
     /**
      * The current state, to simulate transactions on. Close it.
      *
-     * @param privateValues what this peer keeps of private data
+     * @param readers gives the readers of private data and indexes
      */
-    public LedgerMoment moment(Function<StateSnapshot, PrivateValues> privateValues, StateDatabase database) {
-        return store.moment(privateValues, database);
+    public LedgerMoment moment(Function<StateSnapshot, SnapshotReaders> readers) {
+        return store.moment(readers);
     }
 
     /** Whether any block up to the {@link #savepoint} holds a transaction with this id, valid or not. */

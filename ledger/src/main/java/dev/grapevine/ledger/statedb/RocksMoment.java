@@ -2,13 +2,14 @@ package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.simulator.DocumentState;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.Iterator;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The ledger after one block: every read of a simulation is answered from one snapshot of the database. */
@@ -16,21 +17,14 @@ final class RocksMoment implements LedgerMoment {
     private final RocksStateStore store;
     private final StateSnapshot snapshot;
     private final StateRevision revision;
-    private final PrivateValues privateValues;
-    private final StateDatabase database;
+    private final SnapshotReaders readers;
 
     /** @param snapshot is closed with this moment */
-    RocksMoment(
-            RocksStateStore store,
-            StateSnapshot snapshot,
-            StateRevision revision,
-            PrivateValues privateValues,
-            StateDatabase database) {
+    RocksMoment(RocksStateStore store, StateSnapshot snapshot, StateRevision revision, SnapshotReaders readers) {
         this.store = store;
         this.snapshot = snapshot;
         this.revision = revision;
-        this.privateValues = privateValues;
-        this.database = database;
+        this.readers = readers;
     }
 
     @Override
@@ -39,8 +33,8 @@ final class RocksMoment implements LedgerMoment {
     }
 
     @Override
-    public StateDatabase database() {
-        return database;
+    public Optional<DocumentState> documents() {
+        return readers.documents();
     }
 
     @Override
@@ -71,12 +65,12 @@ final class RocksMoment implements LedgerMoment {
 
     @Override
     public @Nullable StateEntry privateValue(Space collection, ByteString key) {
-        return privateValues.get(collection, key);
+        return readers.privateValues().get(collection, key);
     }
 
     @Override
     public KeyCursor scanPrivate(Space collection, ByteString start, ByteString end) {
-        return privateValues.scan(collection, start, end);
+        return readers.privateValues().scan(collection, start, end);
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.Savepoint;
@@ -278,12 +277,12 @@ public final class RocksStateStore implements StateStore {
     }
 
     /** The state as it is now, to simulate transactions on. Close it. */
-    public LedgerMoment moment(Function<StateSnapshot, PrivateValues> privateValues, StateDatabase database) {
+    public LedgerMoment moment(Function<StateSnapshot, SnapshotReaders> readers) {
         Object current = build;
         StateSnapshot snapshot = snapshot();
         try {
             StateRevision revision = new StateRevision(current, snapshot.height());
-            return new RocksMoment(this, snapshot, revision, privateValues.apply(snapshot), database);
+            return new RocksMoment(this, snapshot, revision, readers.apply(snapshot));
         } catch (RuntimeException e) {
             snapshot.close();
             throw e;

@@ -2,6 +2,9 @@ package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.StateNotes;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.SnapshotPart;
 import dev.grapevine.ledger.store.StoreView;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -77,6 +81,11 @@ public final class StateWrite {
      */
     public boolean isClearing() {
         return clears;
+    }
+
+    /** Whether any key of a namespace has had metadata before this write. */
+    public boolean hadMetadata(ByteString namespace) throws RocksDBException {
+        return TableRows.get(open, Table.NOTES, StateNotes.metadataUser(namespace)) != null;
     }
 
     /** Reports that this write stores a private value, or removes it if the value is empty. The last report for a key counts. */

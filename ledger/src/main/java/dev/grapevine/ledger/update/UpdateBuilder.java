@@ -59,8 +59,13 @@ public final class UpdateBuilder {
         }
         StateEntry before = change.isComplete() ? null : before(space, key, change);
         StateEntry after = change.applyTo(before, version);
-        if (after != null) {
+        if (after == null) {
+            return;
+        }
+        if (change.isComplete() || change.keepsMetadata()) {
             updates.put(space, key, after);
+        } else {
+            updates.putMetadata(space, key, after);
         }
     }
 

@@ -1,11 +1,15 @@
 package dev.grapevine.ledger.update;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Updates {
 
     private final SortedMap<Space, NavigableMap<ByteString, StateEntry>> spaces = new TreeMap<>();
+    private final Set<Map.Entry<Space, ByteString>> metadataOnly = new HashSet<>();
 
     /** The new entry of a key; null if the key is left alone. */
     public @Nullable StateEntry get(Space space, ByteString key) {
@@ -21,7 +26,42 @@ public final class Updates {
         return keys == null ? null : keys.get(key);
     }
 
+    /** Whether the block gives a key new metadata and leaves its value as earlier blocks have written it. */
+    public boolean changesOnlyMetadata(Space space, ByteString key) {
+        return !metadataOnly.isEmpty() && metadataOnly.contains(Map.entry(space, key));
+    }
+
+    /** Adds an entry whose value is the one that the key has so far. */
+    void putMetadata(Space space, ByteString key, StateEntry entry) {
+        boolean unwritten = get(space, key) == null || changesOnlyMetadata(space, key);
+        put(space, key, entry);
+        if (unwritten) {
+            metadataOnly.add(Map.entry(space, key));
+        }
+    }
+
+    /**
+     * The updates as a Go peer with CouchDB hashes them: where only metadata changes, it has read the value back from CouchDB. Such a peer hashes
+     * the bytes as written if they are in its cache, but no other peer can know that.
+     */
+    public Updates withCouchDbValues() {
+        if (metadataOnly.isEmpty()) {
+            return this;
+        }
+        Updates copy = new Updates();
+        spaces.forEach((space, entries) -> entries.forEach((key, entry) -> copy.put(
+                space,
+                key,
+                space.isPublic() && changesOnlyMetadata(space, key)
+                        ? new StateEntry(Document.normalForm(entry.value()), entry.metadata(), entry.version())
+                        : entry)));
+        return copy;
+    }
+
     void put(Space space, ByteString key, StateEntry entry) {
+        if (!metadataOnly.isEmpty()) {
+            metadataOnly.remove(Map.entry(space, key));
+        }
         spaces.computeIfAbsent(space, first -> new TreeMap<>(KeyOrder.BYTES)).put(key, entry);
     }
 

@@ -15,11 +15,12 @@ import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.statedb.SnapshotReaders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
@@ -45,7 +46,9 @@ class PrivateSimulationTest {
     }
 
     private Simulator simulation() {
-        return new Simulator(channel.store.moment(channel.data::values, StateDatabase.LEVELDB), "id");
+        return new Simulator(
+                channel.store.moment(snapshot -> new SnapshotReaders(channel.data.values(snapshot), Optional.empty())),
+                "id");
     }
 
     private static String get(Simulator simulation, String key) {

@@ -18,6 +18,7 @@ import dev.grapevine.ledger.state.StateDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.junit.jupiter.api.AfterEach;
@@ -52,7 +53,8 @@ class KeyHistoryTest {
 
     private List<KeyModification> history() {
         List<KeyModification> changes = new ArrayList<>();
-        try (LedgerMoment moment = state.moment(snapshot -> PrivateValues.NONE, StateDatabase.LEVELDB)) {
+        try (LedgerMoment moment =
+                state.moment(snapshot -> new SnapshotReaders(PrivateValues.NONE, Optional.empty()))) {
             moment.history(SHOP, KEY).forEachRemaining(changes::add);
         }
         return changes;

@@ -30,7 +30,32 @@ public record ServiceSettings(
         boolean orgMembersAllowedAccess,
         StateDatabase stateDatabase,
         Optional<Path> snapshots,
-        ChaincodeSettings chaincode) {
+        ChaincodeSettings chaincode,
+        CouchDbSettings couchDb) {
+    /** With Fabric's defaults for CouchDB. */
+    public ServiceSettings(
+            Duration authenticationTimeWindow,
+            int endorserConcurrency,
+            int deliverConcurrency,
+            GatewaySettings gateway,
+            boolean discoveryEnabled,
+            boolean orgMembersAllowedAccess,
+            StateDatabase stateDatabase,
+            Optional<Path> snapshots,
+            ChaincodeSettings chaincode) {
+        this(
+                authenticationTimeWindow,
+                endorserConcurrency,
+                deliverConcurrency,
+                gateway,
+                discoveryEnabled,
+                orgMembersAllowedAccess,
+                stateDatabase,
+                snapshots,
+                chaincode,
+                CouchDbSettings.defaults());
+    }
+
     /** Fabric's defaults. */
     public static ServiceSettings defaults() {
         return new ServiceSettings(
@@ -56,7 +81,8 @@ public record ServiceSettings(
                 orgMembersAllowedAccess,
                 database,
                 snapshots,
-                chaincode);
+                chaincode,
+                couchDb);
     }
 
     static ServiceSettings read(Settings settings) {
@@ -69,7 +95,8 @@ public record ServiceSettings(
                 settings.flag("peer.discovery.orgMembersAllowedAccess", false),
                 database(settings),
                 settings.path("ledger.snapshots.rootDir"),
-                ChaincodeSettings.read(settings));
+                ChaincodeSettings.read(settings),
+                CouchDbSettings.read(settings));
     }
 
     private static StateDatabase database(Settings settings) {

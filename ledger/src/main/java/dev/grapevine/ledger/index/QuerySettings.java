@@ -1,0 +1,19 @@
+package dev.grapevine.ledger.index;
+
+/**
+ * The settings of a Go peer with CouchDB that show in endorsements. All channels of a peer share one such object.
+ *
+ * @param batchSize {@code ledger.state.couchDBConfig.internalQueryLimit}
+ */
+public record QuerySettings(int batchSize, ReadCache cache) {
+    /** The value of {@code internalQueryLimit} in Fabric's sample configuration. */
+    public static final int DEFAULT_BATCH_SIZE = 1_000;
+
+    /** The value of {@code cacheSize} in Fabric's sample configuration. */
+    public static final int DEFAULT_CACHE_MEGABYTES = 64;
+
+    /** Fabric's sample configuration. */
+    public static QuerySettings defaults() {
+        return new QuerySettings(DEFAULT_BATCH_SIZE, new ReadCache(DEFAULT_CACHE_MEGABYTES));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.grapevine.ledger.index;
+
+import com.google.common.primitives.Ints;
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.query.IndexDefinition;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.statedb.StateWrite;
+import dev.grapevine.proto.Sha256;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+
+/**
+ * The entries of an index in the database. A row's key is the index's id followed by the entry; its value is the length of the document's key,
+ * with which the entry ends.
+ *
+ * @param id follows from the space and the layout, so definitions that differ only in their names share their entries
+ */
+record StoredIndex(ByteString id, Space space, IndexDefinition definition) {
+    private static final int HASH_BYTES = 8;
+    private static final ByteString BEFORE_ALL = ByteString.fromHex("00");
+    private static final ByteString ENTRIES = ByteString.fromHex("01");
+    private static final ByteString BEHIND_ALL = ByteString.fromHex("02");
+
+    static StoredIndex of(Space space, IndexDefinition definition) {
+        ByteString hash = Sha256.of(space.qualifiedName(), ENTRIES, ByteString.copyFromUtf8(definition.layout()));
+        return new StoredIndex(ENTRIES.concat(hash.substring(0, HASH_BYTES)), space, definition);
+    }
+
+    Table table() {
+        return space.isPublic() ? Table.INDEXES : Table.PRIVATE_INDEXES;
+    }
+
+    /** The document's key in a row of this index. */
+    static ByteString key(ByteString entry, byte[] row) {
+        return entry.substring(entry.size() - Ints.fromByteArray(row));
+    }
+
+    /** Replaces the entry of a key; a document is null where the key does not exist. */
+    void update(StateWrite write, ByteString key, @Nullable Document before, @Nullable Document after)
+            throws RocksDBException {
+        // The old entry goes whether or not the filter admitted it, so no private value depends on a filter giving the
+        // same answer twice.
+        ByteString old = before == null ? null : definition.entry(key, before);
+        ByteString entry = after == null || !definition.admits(after) ? null : definition.entry(key, after);
+        if (old != null && !old.equals(entry)) {
+            write.batch().delete(write.open().of(table()), id.concat(old).toByteArray());
+        }
+        if (entry != null) {
+            write.batch().put(write.open().of(table()), id.concat(entry).toByteArray(), Ints.toByteArray(key.size()));
+        }
+    }
+
+    void removeEntries(StateWrite write) throws RocksDBException {
+        byte[] first = id.toByteArray();
+        write.batch().deleteRange(write.open().of(table()), first, TableRows.successor(first));
+    }
+
+    /** Removes the entries of all indexes of public keys. */
+    static void removePublicEntries(StateWrite write) throws RocksDBException {
+        write.batch().deleteRange(write.open().of(Table.INDEXES), BEFORE_ALL.toByteArray(), BEHIND_ALL.toByteArray());
+    }
+
+    /**
+     * Must be part of every write of private entries. RocksDB records the first and the last key of each file in its manifest, where an erasure
+     * cannot reach them. With these two rows in every file, no entry is ever the first or the last.
+     */
+    static void enclosePrivateEntries(StateWrite write) throws RocksDBException {
+        RocksTables open = write.open();
+        write.batch().put(open.of(Table.PRIVATE_INDEXES), BEFORE_ALL.toByteArray(), new byte[0]);
+        write.batch().put(open.of(Table.PRIVATE_INDEXES), BEHIND_ALL.toByteArray(), new byte[0]);
+    }
+
+    @Override
+    public String toString() {
+        return definition + " of " + space.namespace().toStringUtf8()
+                + (space.isPublic() ? "" : ", collection " + space.collection().toStringUtf8());
+    }
+}
