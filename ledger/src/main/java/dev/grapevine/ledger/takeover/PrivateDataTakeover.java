@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -38,6 +39,7 @@ import org.slf4j.event.Level;
 public final class PrivateDataTakeover {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateDataTakeover.class);
     private static final Duration LOOK = Duration.ofMillis(200);
+    /** A write of the ledger may fail, for example on a full disk, and succeed later. */
     private static final Duration AFTER_WRITE_FAILURE = Duration.ofSeconds(10);
 
     private static final int BATCH_BYTES = 4 << 20;
@@ -48,10 +50,14 @@ public final class PrivateDataTakeover {
     private final ChannelPrivateData privateData;
     private final Scheduler loop;
     private final Executor disk;
-    private final long takenOver;
+    private final Path mark;
+    private final boolean isFirstTakeover;
     private final CompletableFuture<Summary> result = new CompletableFuture<>();
     private final Map<SetId, List<ByteString>> committedBatch = new HashMap<>();
     private final List<PrivateWriteSet> uncommittedBatch = new ArrayList<>();
+    /** The height that covers all blocks of which the Go peer is known to have had private data. */
+    private long neededHeight;
+
     private long batchBytes;
     private long committed;
     private long uncommitted;
@@ -72,7 +78,12 @@ public final class PrivateDataTakeover {
         this.privateData = ledger.privateData().orElseThrow();
         this.loop = loop;
         this.disk = disk;
-        this.takenOver = ledger.chain().height();
+        this.neededHeight = ledger.chain().height();
+        this.mark = goPeer.root()
+                .resolve("ledgers")
+                .resolve(ledger.channel().name())
+                .resolve("transient-store-taken");
+        this.isFirstTakeover = Files.notExists(mark);
     }
 
     /**
@@ -106,7 +117,13 @@ public final class PrivateDataTakeover {
                 attemptAfter(LOOK);
             }
         } catch (IOException | RuntimeException e) {
-            if (ledger.writeFailure().isPresent()) {
+            if (!ledger.isClosed()
+                    && (e instanceof CompletionException
+                            || ledger.writeFailure().isPresent())) {
+                LOG.warn(
+                        "Private data takeover is retried: channel={} reason={}",
+                        ledger.channel(),
+                        Printable.reason(e));
                 attemptAfter(AFTER_WRITE_FAILURE);
             } else {
                 giveUp(e);
@@ -115,29 +132,33 @@ public final class PrivateDataTakeover {
     }
 
     private boolean isReady() {
-        return ledger.validatedHeight() >= takenOver && privateData.hasListedAllMissing();
+        return ledger.validatedHeight() >= neededHeight && privateData.hasListedAllMissing();
     }
 
-    /** Returns false if a new block has made this organisation a member of a collection meanwhile, so that more sets are needed. */
+    /** Returns false if some sets cannot be taken yet: their blocks are not here, or a new block has started another scan. */
     private boolean importAll() throws IOException {
         tooEarly = false;
-        if (missing() > 0) {
+        if (isFirstTakeover || missing() > 0) {
             goPeer.readCommittedSets(ledger.channel(), (id, set) -> {
                 committedBatch.computeIfAbsent(id, first -> new ArrayList<>()).add(set);
+                neededHeight = Math.max(neededHeight, id.block() + 1);
                 added(set);
             });
             writeBatch();
         }
         importUncommittedOnce();
+        if (ledger.validatedHeight() < neededHeight) {
+            LOG.info(
+                    "Private data takeover waits for blocks: channel={} neededHeight={}",
+                    ledger.channel(),
+                    neededHeight);
+        }
         return !tooEarly && isReady();
     }
 
     /** Imported again at each start, a set that no transaction claims would never expire, and would outlive the purge of its key. */
     private void importUncommittedOnce() throws IOException {
-        Path mark = goPeer.root()
-                .resolve("ledgers")
-                .resolve(ledger.channel().name())
-                .resolve("transient-store-taken");
+
         if (Files.notExists(mark)) {
             goPeer.readUncommittedSets(ledger.channel(), set -> {
                 uncommittedBatch.add(set);

@@ -122,6 +122,19 @@ class PrivateDataTakeoverTest {
                 .containsExactly("early", "late");
     }
 
+    /** The copy of the blocks has stopped at a damaged one, and the rest comes from the network. */
+    @Test
+    void waitsForBlocksThatTheGoPeerHadPrivateDataOf() throws IOException {
+        define(ORG1, ORG2);
+        store(Height.ofBlock(ledger.height()), write("later", 10));
+
+        CompletableFuture<Summary> summary = takeOver();
+        firstLook.join();
+        commit("later", false);
+
+        assertThat(summary.join()).isEqualTo(new Summary(1, 0, 0));
+    }
+
     @Test
     void aSetThatTheScanHasYetToListIsNotReportedAsTaken() {
         define(ORG2);
@@ -223,11 +236,15 @@ class PrivateDataTakeoverTest {
         Height place =
                 append(channel.endorsed("basic", ChaincodeChanges.of("basic").writePrivate("prices", set)));
         if (goPeerHasIt) {
-            committed.put(
-                    copyFromUtf8("handmade\0\2").concat(place.toBytes()).concat(copyFromUtf8("basic\0prices")),
-                    ofPrices(set).toByteString());
+            store(place, set);
         }
         return place;
+    }
+
+    private void store(Height place, KVRWSet set) {
+        committed.put(
+                copyFromUtf8("handmade\0\2").concat(place.toBytes()).concat(copyFromUtf8("basic\0prices")),
+                ofPrices(set).toByteString());
     }
 
     private void endorse(String transaction, KVRWSet set) {
