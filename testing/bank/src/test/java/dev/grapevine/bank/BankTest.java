@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the bank workload against peer processes while faults are injected. CONTRIBUTING.md describes the test and its system properties. */
+@Tag("system")
 class BankTest {
     private static final long SEED = Long.getLong("bank.seed", 1);
     private static final Duration TIME = Duration.ofSeconds(Long.getLong("bank.seconds", 0));

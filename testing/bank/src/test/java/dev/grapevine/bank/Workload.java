@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * and a peer that hangs does not stop the load on the others.
  */
 final class Workload implements AutoCloseable {
-    private static final Duration INTERVAL = Duration.ofMillis(125);
+    private static final Duration INTERVAL = Duration.ofSeconds(1).dividedBy(Long.getLong("bank.rate", 8));
     private static final int MAX_IN_FLIGHT_PER_PEER = 4;
 
     private record Tally(LongAdder succeeded, LongAdder failed) {}

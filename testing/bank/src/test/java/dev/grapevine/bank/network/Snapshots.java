@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ public final class Snapshots {
         client.request(Network.CHANNEL.name(), immediate ? 0 : minBlock);
         awaitNonePending(client);
         Path snapshot = list(completed).stream()
-                .findFirst()
+                .max(Comparator.comparingLong(Snapshots::block))
                 .orElseThrow(() -> new IOException("the peer has given up the snapshot"));
         JsonNode hashes = JSON.readTree(
                 snapshot.resolve("_snapshot_additional_metadata.json").toFile());
@@ -48,12 +49,16 @@ public final class Snapshots {
                 .add(new SnapshotsMatchChain.Snapshot(
                         peer.id(),
                         minBlock,
-                        Long.parseLong(snapshot.getFileName().toString()),
+                        block(snapshot),
                         hashes.path("last_block_commit_hash").asText(),
                         hashes.path("snapshot_hash").asText()));
         Path own = Files.createTempDirectory(peer.network().directory(), "snapshot");
         Files.delete(own);
         return Files.move(snapshot, own);
+    }
+
+    private static long block(Path snapshot) {
+        return Long.parseLong(snapshot.getFileName().toString());
     }
 
     private static void awaitNonePending(SnapshotClient client) throws IOException {
