@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes blocks from the buffer to the ledger, strictly in order (Fabric's deliverPayloads and the block store's rules).
@@ -22,8 +23,9 @@ import java.util.function.Consumer;
  * once all earlier blocks are durable, then appended, and the next block waits until it is durable too. A block that was
  * verified under an older configuration than the one in force is verified again first.
  *
- * <p>What the ledger could not store it is given again, after a pause that grows. Whether a block is durable is for the ledger's height to
- * say, not for the answer to one call.
+ * <p>After a failed append, the pipeline waits until the ledger has answered all other appends, and then for a growing backoff. It retries the
+ * blocks that are not durable before it takes new ones, so the ledger never gets a block out of order or twice. The ledger's height decides
+ * whether a block is durable, not the answer to one call.
  */
 final class CommitPipeline {
     private static final int MAX_IN_FLIGHT = 1024;
@@ -48,6 +50,12 @@ final class CommitPipeline {
     private long bytesInFlight;
     private int failures;
     private boolean waiting;
+
+    /** The number of appends that the ledger has not answered yet. */
+    private int unanswered;
+
+    /** Whether an append has failed and has not been retried yet. */
+    private boolean mustRetry;
 
     CommitPipeline(
             StateContext context, Ledger ledger, PayloadBuffer buffer, ConfigurationGate gate, ChannelHalt halt) {
@@ -121,7 +129,7 @@ final class CommitPipeline {
     private boolean canTake() {
         Given last = inFlight.peekLast();
         return !waiting
-                && !again.isSet()
+                && !mustRetry
                 && !halt.isHalted()
                 && (last == null || !last.block().isConfig())
                 && (last == null || hasRoom());
@@ -171,16 +179,26 @@ final class CommitPipeline {
     }
 
     private void give(VerifiedBlock block) {
+        unanswered++;
         Call.<Boolean>make(
                 context.scheduler()::execute,
                 answer -> ledger.append(block, failure -> answer.accept(true, failure)),
-                (done, failure) -> {
-                    if (failure == null) {
-                        settle();
-                    } else {
-                        failed(block, failure);
-                    }
-                });
+                (done, failure) -> answered(block, failure));
+    }
+
+    private void answered(VerifiedBlock block, @Nullable Throwable failure) {
+        unanswered--;
+        if (failure != null && !mustRetry && !halt.isHalted()) {
+            mustRetry = true;
+            halt.meanwhile("block " + block + " could not be stored: " + failure);
+        }
+        if (mustRetry && unanswered == 0) {
+            again.set(Duration.ofSeconds(1L << Math.min(failures, MAX_DOUBLINGS)), this::giveAgain);
+            failures++;
+        }
+        if (failure == null) {
+            settle();
+        }
     }
 
     /** Tells of all blocks that have become durable, and goes on with the next ones. */
@@ -207,18 +225,12 @@ final class CommitPipeline {
         duration.observe((context.scheduler().nanoTime() - done.since()) / 1e9);
     }
 
-    private void failed(VerifiedBlock block, Throwable failure) {
-        if (!again.isSet() && !halt.isHalted()) {
-            halt.meanwhile("block " + block + " could not be stored: " + failure);
-            again.set(Duration.ofSeconds(1L << Math.min(failures, MAX_DOUBLINGS)), this::giveAgain);
-            failures++;
-        }
-    }
-
     private void giveAgain() {
         settle();
         if (!halt.isHalted()) {
+            mustRetry = false;
             List.copyOf(inFlight).forEach(given -> give(given.block()));
+            settle();
         }
     }
 }

@@ -153,6 +153,33 @@ class CommitPipelineTest {
     }
 
     @Test
+    void retriesFailedBlocksBeforeThoseThatHaveArrivedSince() {
+        peer.ledger.failWith(new IOException("no space left on device"));
+        deliver(1, 2);
+        settle();
+        deliver(3, 4);
+        peer.ledger.failWith(null);
+        network.time.runFor(Duration.ofSeconds(20));
+
+        assertThat(peer.ledger.outOfOrder()).isZero();
+        assertThat(peer.committed).containsExactly(1L, 2L, 3L, 4L);
+    }
+
+    @Test
+    void retriesOnlyAfterASlowLedgerHasAnsweredForEveryBlock() {
+        // The first sync has block 1 and fails after 3 s. The second has the other blocks and fails after 6 s.
+        peer.ledger.syncIn(Duration.ofSeconds(3));
+        peer.ledger.failWith(new IOException("no space left on device"));
+        deliver(1, 3);
+        network.time.runFor(Duration.ofSeconds(7));
+        peer.ledger.failWith(null);
+        network.time.runFor(Duration.ofSeconds(60));
+
+        assertThat(peer.ledger.outOfOrder()).isZero();
+        assertThat(peer.committed).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
     void haltsOnAConfigurationThatIsUnacceptable() {
         peer.refusedConfiguration = new Rejection("bad-config", "its sequence number is 9, not 1");
         deliver(1, 5);

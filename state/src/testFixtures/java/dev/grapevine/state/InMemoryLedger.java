@@ -21,11 +21,12 @@ public final class InMemoryLedger implements Ledger {
     private record Append(VerifiedBlock block, Consumer<@Nullable Throwable> done) {}
 
     private final Scheduler scheduler;
-    private final Duration syncTime;
+    private Duration syncTime;
     private final List<ByteString> blocks = new ArrayList<>();
     private List<Append> waiting = new ArrayList<>();
     private ByteString lastHash;
     private boolean syncing;
+    private int outOfOrder;
     private @Nullable Throwable failure;
 
     /**
@@ -81,6 +82,16 @@ public final class InMemoryLedger implements Ledger {
         this.failure = cause;
     }
 
+    /** Sets how long the syncs take that begin from now on. */
+    public void syncIn(Duration time) {
+        this.syncTime = time;
+    }
+
+    /** How many blocks were refused because they were not the next one. A ledger on disk does not recover from such a block. */
+    public int outOfOrder() {
+        return outOfOrder;
+    }
+
     private void sync() {
         syncing = true;
         List<Append> batch = waiting;
@@ -104,6 +115,7 @@ public final class InMemoryLedger implements Ledger {
 
     private @Nullable Throwable misplaced(VerifiedBlock block) {
         boolean fits = block.number() == height() && block.previousHash().equals(lastHash);
+        outOfOrder += fits ? 0 : 1;
         return fits ? null : new IllegalStateException(block + " does not continue a chain of height " + height());
     }
 
