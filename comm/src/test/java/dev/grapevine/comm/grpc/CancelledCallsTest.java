@@ -18,10 +18,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What happens to calls that their client cancels, and to that client. */
+@Tag("system")
 @Timeout(60)
 class CancelledCallsTest extends TransportFixture {
     /** More than an unauthenticated client may reset. */

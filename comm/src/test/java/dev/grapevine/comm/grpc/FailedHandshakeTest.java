@@ -9,12 +9,14 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A handshake that fails for another reason than a rare key does not change which TLS implementation serves the other clients of its host. */
+@Tag("system")
 @Timeout(60)
 class FailedHandshakeTest extends TransportFixture {
     private static final String HOST = "127.0.0.1";
