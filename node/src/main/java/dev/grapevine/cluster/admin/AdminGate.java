@@ -11,6 +11,7 @@ import dev.grapevine.proto.admin.SignedAdminRequest;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Lets each administrator's request in once, and readers' as often as they come while their challenge is good. */
@@ -18,6 +19,7 @@ public final class AdminGate {
     private final Function<SignedData, Optional<Rejection>> administrators;
     private final Binding binding;
     private final Challenges challenges;
+    private final Clock clock;
 
     /**
      * To whom a request must be bound.
@@ -32,6 +34,7 @@ public final class AdminGate {
         this.administrators = administrators;
         this.binding = binding;
         this.challenges = new Challenges(clock);
+        this.clock = clock;
     }
 
     /** The bytes that the next request must be signed with. */
@@ -47,6 +50,12 @@ public final class AdminGate {
                         : Verdict.rejected(
                                 "replayed-request",
                                 "the request was already accepted once, or too many other requests are recent"));
+    }
+
+    /** Whether the sender of an admitted request is still an administrator. */
+    BooleanSupplier permit(SignedAdminRequest signed, AdminRequest admitted) {
+        SignedData caller = new SignedData(admitted.getCreator(), signed.getPayload(), signed.getSignature());
+        return new StreamPermit(() -> administrators.apply(caller).isEmpty(), clock);
     }
 
     /**

@@ -24,7 +24,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -39,15 +39,20 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
     private final Uses uses;
     private final Supplier<ByteString> clientCertificateHash;
 
+    /** Serves the requests about members. */
+    @FunctionalInterface
+    public interface Members {
+        /** Serves one request; a stream asks {@code mayStay} before each event. */
+        void use(MemberUse wanted, BooleanSupplier mayStay, StreamObserver<MemberWord> client);
+    }
+
     /**
      * The calls that it serves for administrators; an {@link IllegalArgumentException} tells them what is wrong.
      *
      * @param maps reads or changes a shared map
      * @param members tells of members and to them
      */
-    public record Uses(
-            Function<SharedMapUse, CompletableFuture<Map<String, ByteString>>> maps,
-            BiConsumer<MemberUse, StreamObserver<MemberWord>> members) {
+    public record Uses(Function<SharedMapUse, CompletableFuture<Map<String, ByteString>>> maps, Members members) {
         /** Those of a running node. */
         public static Uses of(NodeRuntime<?> runtime, Roster roster) {
             return new Uses(new SharedMaps(runtime)::use, new MemberCalls(runtime, roster)::use);
@@ -132,7 +137,9 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
     @Override
     public final void useMembers(SignedAdminRequest signed, StreamObserver<MemberWord> client) {
         admit(signed, AdminRequest::hasMemberUse, "about members", client)
-                .ifPresent(request -> attempt(client, () -> uses.members().accept(request.getMemberUse(), client)));
+                .ifPresent(request -> attempt(
+                        client,
+                        () -> uses.members().use(request.getMemberUse(), gate.permit(signed, request), client)));
     }
 
     private static void attempt(StreamObserver<?> client, Runnable use) {

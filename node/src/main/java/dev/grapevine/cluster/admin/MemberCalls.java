@@ -24,13 +24,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Lists members for administrators, and asks and tells them things. */
 record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
-    void use(MemberUse wanted, StreamObserver<MemberWord> client) {
+    void use(MemberUse wanted, BooleanSupplier mayStay, StreamObserver<MemberWord> client) {
         if (wanted.hasWatch()) {
-            watch(wanted.getWatch(), (ServerCallStreamObserver<MemberWord>) client);
+            watch(wanted.getWatch(), mayStay, (ServerCallStreamObserver<MemberWord>) client);
             return;
         }
         if (wanted.hasLease()) {
@@ -93,9 +94,13 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
                 .thenApply(published -> List.of());
     }
 
-    private void watch(String name, ServerCallStreamObserver<MemberWord> client) {
+    private void watch(String name, BooleanSupplier mayStay, ServerCallStreamObserver<MemberWord> client) {
         Subscription events = events(name).onEvent(Runnable::run, event -> {
-            if (client.isReady()) {
+            if (!mayStay.getAsBoolean()) {
+                client.onError(Status.PERMISSION_DENIED
+                        .withDescription("the client's certificate has expired")
+                        .asException());
+            } else if (client.isReady()) {
                 client.onNext(MemberWord.newBuilder().setValue(event.value()).build());
             } else {
                 client.onError(Status.RESOURCE_EXHAUSTED

@@ -63,7 +63,7 @@ class AdminServiceTest {
                 ledger.peer,
                 ledger.peer,
                 channel -> List.of(ChaincodeStatus.newBuilder().setName("shop").build()),
-                new MemberAdmin.Uses(this::use, (wanted, client) -> client.onCompleted()),
+                new MemberAdmin.Uses(this::use, (wanted, mayStay, client) -> client.onCompleted()),
                 new AdminGate.Binding(true, certificateHash),
                 clock.withZone(ZoneOffset.UTC),
                 () -> TLS_HASH));

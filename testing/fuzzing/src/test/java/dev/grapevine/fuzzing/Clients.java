@@ -219,7 +219,8 @@ final class Clients {
                 CHANNEL,
                 NOBODY,
                 channel -> List.of(),
-                new MemberAdmin.Uses(wanted -> CompletableFuture.completedFuture(Map.of()), (wanted, client) -> {}),
+                new MemberAdmin.Uses(
+                        wanted -> CompletableFuture.completedFuture(Map.of()), (wanted, mayStay, client) -> {}),
                 new AdminGate.Binding(false, ByteString.EMPTY),
                 CLOCK,
                 () -> ByteString.EMPTY);
