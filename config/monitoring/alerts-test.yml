@@ -12,7 +12,7 @@ tests:
         alertname: PeerDown
         exp_alerts:
           - exp_labels: {job: peers, instance: down, severity: critical}
-            exp_annotations: {summary: "down does not answer"}
+            exp_annotations: {summary: "down does not respond"}
 
   - name: one peer is stuck and one is slow; one that is a block late is well
     interval: 1m
@@ -26,7 +26,7 @@ tests:
         alertname: PeerStandsStill
         exp_alerts:
           - exp_labels: {job: peers, instance: stuck, channel: lab, severity: critical}
-            exp_annotations: {summary: "stuck commits nothing in lab, though other peers have more"}
+            exp_annotations: {summary: "stuck commits nothing in lab, although other peers are ahead"}
       - eval_time: 28m
         alertname: PeerBehind
         exp_alerts:
@@ -119,7 +119,7 @@ tests:
         alertname: OrderersWithholdBlocks
         exp_alerts:
           - exp_labels: {job: peers, instance: cut, channel: lab, severity: warning}
-            exp_annotations: {summary: "no ordering node gives cut the blocks that lab has"}
+            exp_annotations: {summary: "no orderer sends cut the blocks that lab has"}
 
   - name: private data stays missing
     interval: 1m
@@ -144,7 +144,7 @@ tests:
         alertname: CertificateEndsSoon
         exp_alerts:
           - exp_labels: {job: peers, instance: a, certificate: enrollment, severity: warning}
-            exp_annotations: {summary: "the enrollment certificate of a ends within four weeks"}
+            exp_annotations: {summary: "the enrollment certificate of a expires within four weeks"}
 
   - name: a fault is reported for an hour
     interval: 1m
@@ -155,6 +155,6 @@ tests:
         alertname: ProgramFault
         exp_alerts:
           - exp_labels: {job: peers, instance: a, severity: warning}
-            exp_annotations: {summary: "a has caught a fault of its own; its log has the details"}
+            exp_annotations: {summary: "a has had an internal error; its log has the details"}
       - eval_time: 70m
         alertname: ProgramFault

@@ -7,14 +7,14 @@ groups:
         expr: up{job=~".*peer.*"} == 0
         for: 2m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} does not answer"}
+        annotations: {summary: "{{ $labels.instance }} does not respond"}
       - alert: PeerStandsStill
         expr: |
           max by (job, channel) (ledger_blockchain_height) - on (job, channel) group_right () ledger_blockchain_height > 0
             and changes(ledger_blockchain_height[5m]) == 0
         for: 5m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} commits nothing in {{ $labels.channel }}, though other peers have more"}
+        annotations: {summary: "{{ $labels.instance }} commits nothing in {{ $labels.channel }}, although other peers are ahead"}
       - alert: PeerBehind
         expr: max by (job, channel) (ledger_blockchain_height) - on (job, channel) group_right () ledger_blockchain_height > 100
         for: 15m
@@ -53,7 +53,7 @@ groups:
         expr: deliver_client_orderers_ahead > 0 and changes(deliver_client_blocks_received[2m]) == 0
         for: 2m
         labels: {severity: warning}
-        annotations: {summary: "no ordering node gives {{ $labels.instance }} the blocks that {{ $labels.channel }} has"}
+        annotations: {summary: "no orderer sends {{ $labels.instance }} the blocks that {{ $labels.channel }} has"}
       - alert: PrivateDataMissing
         expr: privdata_missing_oldest_seconds > 900
         labels: {severity: warning}
@@ -61,8 +61,8 @@ groups:
       - alert: CertificateEndsSoon
         expr: certificate_expiration_timestamp_seconds - time() < 28 * 86400
         labels: {severity: warning}
-        annotations: {summary: "the {{ $labels.certificate }} certificate of {{ $labels.instance }} ends within four weeks"}
+        annotations: {summary: "the {{ $labels.certificate }} certificate of {{ $labels.instance }} expires within four weeks"}
       - alert: ProgramFault
         expr: increase(node_broken_invariants[1h]) > 0
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} has caught a fault of its own; its log has the details"}
+        annotations: {summary: "{{ $labels.instance }} has had an internal error; its log has the details"}

@@ -11,7 +11,8 @@ class ArgumentText implements ITypeConverter<String> {
     @Override
     public String convert(String typed) {
         if (typed.indexOf(UNREADABLE) >= 0) {
-            throw new TypeConversionException("'" + typed + "' is not in UTF-8; set the terminal to that");
+            throw new TypeConversionException(
+                    "'" + typed + "' is not valid UTF-8; set the terminal's encoding to UTF-8");
         }
         return typed;
     }

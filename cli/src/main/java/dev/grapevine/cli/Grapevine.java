@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 /** The command and its sub-commands. */
 @Command(
         name = "grapevine",
-        description = "A gossip peer for Hyperledger Fabric networks.",
+        description = "A Hyperledger Fabric peer in Java, built around its gossip service.",
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class)
 public final class Grapevine {
@@ -62,7 +62,7 @@ public final class Grapevine {
 
     @Command(
             name = "completion",
-            description = "Print a script by which bash and zsh complete commands and options.",
+            description = "Print a completion script for bash and zsh.",
             mixinStandardHelpOptions = true)
     void completion() {
         spec.commandLine().getOut().print(AutoComplete.bash(spec.name(), newCommandLine()));

@@ -50,9 +50,9 @@ public final class Input {
     public static Block block(Path file) {
         return block(read(file))
                 .filter(block -> block.hasHeader() && block.hasData())
-                .orElseThrow(() -> new CommandFailure(file
-                        + " is not a whole block; 'grapevine channel genesis' and 'grapevine channel fetch' write files"
-                        + " with one"));
+                .orElseThrow(() -> new CommandFailure(
+                        file + " is not a complete block; 'grapevine channel genesis' and 'grapevine channel fetch'"
+                                + " write block files"));
     }
 
     private static Optional<Block> block(ByteString bytes) {

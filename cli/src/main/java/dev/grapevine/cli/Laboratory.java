@@ -18,12 +18,15 @@ import picocli.CommandLine.Command;
  * path: they lie in a directory beside the command's jar. Until they are loaded, a placeholder stands for each of their commands in the help.
  */
 public final class Laboratory {
-    public static final String BENCH = "Measure peers on this machine: real gRPC, TLS and signatures over the loopback"
-            + " interface, all peers in one process.";
-    public static final String SIMULATE = "Run many peers in virtual time, in this process, under a scenario's network"
-            + " and faults. The same seed gives the same run.";
-    public static final String SWEEP = "Run a scenario with many seeds, one after the other, and report the seeds that"
-            + " break a rule. A failing seed is printed at once, and 'grapevine simulate' replays it.";
+    public static final String BENCH =
+            "Benchmark peers on this machine, with real gRPC, TLS and signatures over loopback and"
+                    + " all peers in one process.";
+    public static final String SIMULATE =
+            "Simulate many peers in virtual time, with a scenario's network and faults. The same"
+                    + " seed gives the same run.";
+    public static final String SWEEP =
+            "Run a scenario with many seeds, and report the seeds that violate an invariant. A"
+                    + " failing seed is printed at once, and 'grapevine simulate' replays it.";
     public static final String ENDORSEMENTS = "Replay recorded proposals to this peer's endorser, offline, and compare"
             + " its messages to chaincodes and its responses with those of a Go peer.";
 

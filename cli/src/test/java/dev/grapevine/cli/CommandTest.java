@@ -33,7 +33,7 @@ class CommandTest {
         CommandRun run = CommandRun.of("data", "put", "cities", "zrh", "Z\ufffdrich");
 
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err()).contains("'Z\ufffdrich' is not in UTF-8");
+        assertThat(run.err()).contains("'Z\ufffdrich' is not valid UTF-8");
     }
 
     @Test

@@ -56,7 +56,7 @@ public final class IdentityStore {
         this.shares = new Shares<>(capacity);
         Verdict<ValidIdentity> own = put(self.pkiId(), self.serialized(), now);
         if (!own.isAccepted()) {
-            throw new IllegalArgumentException("our own identity is refused: " + own.rejection());
+            throw new IllegalArgumentException("this node's own identity is not valid: " + own.rejection());
         }
     }
 
@@ -74,7 +74,8 @@ public final class IdentityStore {
         if (verdict.isAccepted() && held == null) {
             MspId organisation = verdict.value().mspId();
             if (!shares.hasRoomFor(organisation)) {
-                return Verdict.rejected("too-many-identities", organisation + " has as many as there is room for");
+                return Verdict.rejected(
+                        "too-many-identities", organisation + " has used up its quota of the identity table");
             }
             shares.enter(organisation);
             entries.put(pkiId, new Entry(verdict.value(), now));
@@ -88,7 +89,9 @@ public final class IdentityStore {
      */
     public Verdict<ValidIdentity> examine(PkiId pkiId, ByteString identity, Instant now) {
         return identity.size() > MAX_IDENTITY_BYTES
-                ? Verdict.rejected("oversized-identity", identity.size() + " bytes; at most " + MAX_IDENTITY_BYTES)
+                ? Verdict.rejected(
+                        "oversized-identity",
+                        identity.size() + " bytes exceed the identity size limit of " + MAX_IDENTITY_BYTES)
                 : crypto.validate(identity).then(valid -> check(valid, pkiId, now));
     }
 

@@ -43,7 +43,7 @@ final class ScopeSaver {
         workers.submit(() -> storage.load(scope), (saved, failure) -> {
             busy = false;
             if (failure != null) {
-                log.warn("the saved data of {} cannot be read; the other members have it", scope, failure);
+                log.warn("Cannot read saved shared data; other members will supply it: scope={}", scope, failure);
             }
             if (saved != null) {
                 saved.forEach(reader);
@@ -81,7 +81,7 @@ final class ScopeSaver {
                 (saved, failure) -> {
                     busy = false;
                     if (failure != null) {
-                        log.warn("the data of {} cannot be saved; the other members have it", scope, failure);
+                        log.warn("Cannot save shared data; other members still have it: scope={}", scope, failure);
                         changed |= !stopped;
                     }
                     arm();

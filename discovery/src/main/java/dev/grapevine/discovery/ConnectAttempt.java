@@ -126,7 +126,10 @@ final class ConnectAttempt {
 
     private void sendAgain(SignedGossipMessage request, RemotePeer peer) {
         if (attempts >= maxAttempts) {
-            log.warn("{} has not answered {} requests; leaving it at that", endpoint, attempts);
+            log.warn(
+                    "Giving up on membership requests to a bootstrap or anchor peer: endpoint={}" + " unanswered={}",
+                    endpoint,
+                    attempts);
             end();
         } else {
             again(() -> send(request, peer));

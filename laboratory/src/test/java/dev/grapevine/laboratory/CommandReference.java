@@ -55,7 +55,7 @@ final class CommandReference {
     }
 
     private static String table(List<String> rows) {
-        return "| option | |\n|---|---|\n" + String.join("", rows);
+        return "| option | meaning |\n|---|---|\n" + String.join("", rows);
     }
 
     private static List<String> rows(CommandSpec command) {

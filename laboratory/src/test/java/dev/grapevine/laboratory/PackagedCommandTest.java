@@ -40,7 +40,7 @@ class PackagedCommandTest {
 
     @Test
     void knowsTheBenchmarks() throws Exception {
-        assertThat(run(2, "bench", "none")).contains("no scenario is called 'none'", "failure-blackhole");
+        assertThat(run(2, "bench", "none")).contains("unknown scenario 'none'", "failure-blackhole");
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class BlockValidator {
     private BlockPass begin(long number) {
         if (number != store.savepoint().height()) {
             throw new IllegalArgumentException(
-                    "the next block to decide is " + store.savepoint().height() + ", not " + number);
+                    "the next block to validate is " + store.savepoint().height() + ", not " + number);
         }
         return new BlockPass(number, store, database, new EndorsementCheck(store, definitions, policies));
     }

@@ -55,7 +55,7 @@ public final class ChannelRules {
         }
         if (!next.isAccepted()) {
             throw new UndecidableException("the configuration in block " + Long.toUnsignedString(block)
-                    + " cannot follow the one in force: " + next.rejection() + ". Go peers stop here as well");
+                    + " cannot follow the current one: " + next.rejection() + ". Go peers stop here as well");
         }
         return new ChannelRules(next.value());
     }
@@ -67,14 +67,14 @@ public final class ChannelRules {
      */
     void requireJudgeable() {
         if (config.application().idemix()) {
-            throw new UndecidableException("an organisation of the channel has an Idemix MSP, and only those with X.509"
-                    + " certificates are known here");
+            throw new UndecidableException(
+                    "an organisation of the channel has an Idemix MSP, and this peer supports only X.509");
         }
         if (!config.application().capabilities().hasValidationOf20()) {
             throw new UndecidableException("the channel's application capabilities are "
                     + config.application().capabilities().names()
-                    + ", and transactions can be validated with V2_0 or V2_5 only; a snapshot of a later block, where"
-                    + " it has them, is the way in");
+                    + ", and this peer validates only V2_0 and V2_5; join from a snapshot taken after the"
+                    + " channel enabled one of them");
         }
     }
 

@@ -22,7 +22,7 @@ public record ClaimedVerdict(ByteString codes, ByteString commitHash) {
 
     /** Go peers look at the chaincodes of a transaction in random order, and its first fault decides. */
     private static final String BY_CHANCE =
-            " (ambiguous: if its chaincodes have both faults, either code comes up by chance among Go peers)";
+            " (ambiguous: if its chaincodes are invalid for both reasons, Go peers report either" + " code at random)";
 
     public static ClaimedVerdict of(Block block) {
         ByteString hash = slot(block, BlockMetadataIndex.COMMIT_HASH_VALUE);

@@ -115,7 +115,7 @@ final class Lifecycle {
 
     /** A node that goes on without memory fails here and there, and others would wait for it. */
     private synchronized void giveUp(OutOfMemoryError failure) {
-        log.error("memory has run out: this peer stops; give the process more", failure);
+        log.error("Out of memory: this peer is stopping. Give the process more memory", failure);
         fault = failure;
         takeDown();
     }
@@ -139,7 +139,7 @@ final class Lifecycle {
             try {
                 undo.pop().run();
             } catch (RuntimeException e) {
-                log.warn("a part of the peer did not end as it should; ending the others", e);
+                log.warn("A component failed to stop; stopping the others", e);
             }
         }
     }

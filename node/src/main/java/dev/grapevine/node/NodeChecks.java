@@ -38,13 +38,12 @@ record NodeChecks(NodeWatch watch, PoolWatch pools, FileDataStorage sharedData, 
                         .flatMap(List::stream)
                         .toList())
                 .completeOnTimeout(
-                        silent("does not answer within " + PATIENCE_SECONDS + " s"), PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .exceptionally(failure -> silent("cannot say whether it is well: " + failure));
+                        silent("did not respond within " + PATIENCE_SECONDS + " s"), PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(failure -> silent("could not run its health checks: " + failure));
     }
 
     private static List<FailedCheck> silent(String reason) {
-        return List.of(
-                new FailedCheck("peer", reason, "If this lasts, /livez says whether a restart is what it needs."));
+        return List.of(new FailedCheck("peer", reason, "If this persists and /livez fails too, restart the peer."));
     }
 
     CompletableFuture<List<FailedCheck>> liveness() {
@@ -62,11 +61,11 @@ record NodeChecks(NodeWatch watch, PoolWatch pools, FileDataStorage sharedData, 
                 ? List.of()
                 : List.of(new FailedCheck(
                         "loop",
-                        "has been stuck for " + silence.toSeconds() + " seconds",
-                        "Restart this peer, and report it with what jstack says of it before."));
+                        "has been blocked for " + silence.toSeconds() + " seconds",
+                        "Take a thread dump with jstack, restart this peer and report the bug."));
     }
 
     private static List<FailedCheck> server(boolean answers) {
-        return answers ? List.of() : List.of(new FailedCheck("server", "takes no calls", "Restart this peer."));
+        return answers ? List.of() : List.of(new FailedCheck("server", "does not accept calls", "Restart this peer."));
     }
 }

@@ -47,7 +47,7 @@ public final class NodeRuntime<P extends NodeParts> {
     private static final Duration LAST_WORK = Duration.ofSeconds(10);
 
     private static final FailedCheck NOT_RUNNING = new FailedCheck(
-            "peer", "is not running", "Wait if it is being started; if it has ended, its log says why.");
+            "peer", "is not running", "If the peer is starting, wait. If it has stopped, its log says why.");
 
     private static final Logger log = LoggerFactory.getLogger(NodeRuntime.class);
 
@@ -159,7 +159,7 @@ public final class NodeRuntime<P extends NodeParts> {
         admission.open();
         parts.begin();
         log.info(
-                "{} of {} listens on port {}",
+                "Node started: {} of {} listens on port {}",
                 options.identity().pkiId(),
                 options.identity().mspId(),
                 server.port());
@@ -169,7 +169,8 @@ public final class NodeRuntime<P extends NodeParts> {
     private void finishWork() {
         try {
             if (!loop.awaitWork(LAST_WORK)) {
-                log.warn("the disk or the workers are slow: what this node knew last of the others may not be saved");
+                log.warn("Shutdown timed out waiting for the disk or the workers; the latest membership may not"
+                        + " be saved");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -24,7 +24,7 @@ class NodeChecksTest {
         assertThat(NodeChecks.loop(Duration.ofSeconds(14))).isEmpty();
         assertThat(NodeChecks.loop(Duration.ofSeconds(16)))
                 .singleElement()
-                .satisfies(failure -> assertThat(failure.reason()).isEqualTo("has been stuck for 16 seconds"));
+                .satisfies(failure -> assertThat(failure.reason()).isEqualTo("has been blocked for 16 seconds"));
     }
 
     @Test

@@ -32,8 +32,8 @@ final class BlockFolder {
         }
         for (long number = 0; number < height; number++) {
             if (!Files.exists(file(number))) {
-                throw new IOException(file(number) + " is missing, and later blocks are there. Restore it; or remove "
-                        + folder + ", begin the channel anew, and have its peers join it anew");
+                throw new IOException(file(number) + " is missing, although later blocks exist. Restore it; or remove "
+                        + folder + ", create the channel again, and have its peers join it again");
             }
         }
     }
@@ -57,7 +57,7 @@ final class BlockFolder {
     static BlockFolder begin(Path folder) throws IOException {
         BlockFolder opened = open(folder);
         if (opened.height > 0) {
-            throw new IOException(folder + " holds a chain already");
+            throw new IOException(folder + " already holds a chain");
         }
         return opened;
     }

@@ -28,7 +28,7 @@ record ConfiguredRules(ChannelConfig config, BatchLimits batch) implements Broad
     private static Verdict<BroadcastRules> of(ChannelConfig config) {
         Optional<OrdererSection> orderer = config.orderer();
         if (orderer.isEmpty()) {
-            return Verdict.rejected("no-orderer-section", "the configuration does not say how to order");
+            return Verdict.rejected("no-orderer-section", "the configuration has no orderer section");
         }
         if (orderer.get().consensusType().equals("BFT")) {
             return Verdict.rejected("unsupported-consensus", "BFT channels need a quorum; this is a single node");

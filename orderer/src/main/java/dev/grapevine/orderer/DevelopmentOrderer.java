@@ -72,7 +72,10 @@ public final class DevelopmentOrderer implements AutoCloseable {
         this.reader = reader;
         this.clock = clock;
         this.thread = new EventLoop(
-                "grapevine-orderer", Runnable::run, failure -> log.error("ordering went wrong", failure), clock);
+                "grapevine-orderer",
+                Runnable::run,
+                failure -> log.error("Ordering failed unexpectedly", failure),
+                clock);
     }
 
     /**
@@ -130,8 +133,8 @@ public final class DevelopmentOrderer implements AutoCloseable {
     public void join(Block genesis) throws IOException {
         Verdict<BroadcastRules> rules = reader.apply(genesis);
         if (genesis.getHeader().getNumber() != 0 || !rules.isAccepted()) {
-            throw new IllegalArgumentException("not a genesis block to order for: "
-                    + (rules.isAccepted() ? "its number is not 0" : rules.rejection()));
+            throw new IllegalArgumentException(
+                    "not a usable genesis block: " + (rules.isAccepted() ? "its number is not 0" : rules.rejection()));
         }
         String name = rules.value().channel().name();
         if (channels.containsKey(name)) {
@@ -143,7 +146,7 @@ public final class DevelopmentOrderer implements AutoCloseable {
     private void add(OrderedChain chain) {
         ChannelId channel = chain.rules().channel();
         channels.put(channel.name(), new OrderingChannel(chain, self, thread));
-        log.info("ordering for channel {} from block {} on", channel, chain.height());
+        log.info("Ordering channel: channel={} nextBlock={}", channel, chain.height());
     }
 
     public List<ChannelId> channels() {
@@ -189,7 +192,7 @@ public final class DevelopmentOrderer implements AutoCloseable {
         String name = read.value().channel();
         OrderingChannel channel = channels.get(name);
         if (channel == null) {
-            Rejection why = new Rejection("unknown-channel", "'" + name + "' is not ordered here");
+            Rejection why = new Rejection("unknown-channel", "this orderer does not serve the channel '" + name + "'");
             answer.accept(Responses.of(Status.BAD_REQUEST, why));
             return;
         }

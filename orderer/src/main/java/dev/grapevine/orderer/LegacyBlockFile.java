@@ -48,12 +48,16 @@ final class LegacyBlockFile {
             if (file.tryLock() == null) {
                 throw new IOException(path + " is in use by another process; stop that one");
             }
-            log.info("{} is of the first version; its blocks get files of their own", path);
+            log.info("Converting a block file of format 1 to one file per block: {}", path);
             new LegacyBlockFile(path, file).copyTo(folder);
         }
         Path converted = path.resolveSibling(path.getFileName() + ".converted");
         Files.move(path, converted, StandardCopyOption.ATOMIC_MOVE);
-        log.info("{} has {} blocks; {} is not needed any more", folder, folder.height(), converted);
+        log.info(
+                "Conversion finished: directory={} blocks={}; {} is no longer needed",
+                folder,
+                folder.height(),
+                converted);
     }
 
     private void copyTo(BlockFolder folder) throws IOException {
@@ -69,23 +73,16 @@ final class LegacyBlockFile {
             throw damaged("cannot be read");
         }
         if (position < size) {
-            log.warn("{} ends in an incomplete block, which nobody was told of", path);
+            log.warn("Ignoring an incomplete last block, which was never delivered: {}", path);
         }
     }
 
     private String twoChains() {
         Path channel = path.getParent();
         return channel + " has two chains, which differ from block " + number + " on: one in the file " + path
-                + ", and one that was begun later, in the files " + path.resolveSibling("0.block") + " and so on. Peers"
-                + " that have blocks of"
-                + " one halt at the"
-                + " other. To go on"
-                + " with the first,"
-                + " move the .block"
-                + " files away; to go"
-                + " on with the second,"
-                + " move"
-                + " " + path + " away";
+                + ", and a newer one in the files " + path.resolveSibling("0.block")
+                + " and so on. Peers that have blocks of one chain halt on the other. To continue the"
+                + " first, move the .block files away; to continue the second, move " + path + " away";
     }
 
     /** The next block; null at the end of the file, and before a record that a crash has left incomplete. */
@@ -119,11 +116,11 @@ final class LegacyBlockFile {
             Block block = Block.parseFrom(bytes);
             if (block.getHeader().getNumber() != number
                     || !BlockHash.ofData(block).equals(block.getHeader().getDataHash())) {
-                throw damaged("is not what its header says");
+                throw damaged("does not match its header");
             }
             return block;
         } catch (InvalidProtocolBufferException e) {
-            throw damaged("is no block");
+            throw damaged("is not a block");
         }
     }
 
@@ -131,7 +128,7 @@ final class LegacyBlockFile {
         ByteBuffer buffer = ByteBuffer.allocate(length);
         while (buffer.hasRemaining()) {
             if (file.read(buffer, from + buffer.position()) < 0) {
-                throw damaged("breaks off");
+                throw damaged("is truncated");
             }
         }
         return buffer.flip();
@@ -140,6 +137,6 @@ final class LegacyBlockFile {
     private IOException damaged(String how) {
         return new IOException(path + " is damaged: block " + number + " at byte " + position + " " + how
                 + ". Restore the file; or remove " + path.getParent()
-                + ", begin the channel anew, and have its peers join it anew");
+                + ", create the channel again, and have its peers join it again");
     }
 }

@@ -79,14 +79,16 @@ public final class OrdererServer implements AutoCloseable {
                 .addService(ServerInterceptors.intercept(
                         orderer.service(resources.services(), mutual, ClientCertificates::current),
                         new ClientCertificates()));
-        new Admission(AdmissionLimits.ofProcess(), (from, why) -> log.debug("cut {} off: {}", from, why))
+        new Admission(
+                        AdmissionLimits.ofProcess(),
+                        (from, why) -> log.debug("Closed a client connection: client={} reason={}", from, why))
                 .guard(builder, resources.network().server());
         if (tls.isPresent()) {
             builder.sslContext(tls.get().context());
         }
         try {
             Server server = builder.build().start();
-            log.info("ordering on {}:{}", address.getHostString(), server.getPort());
+            log.info("Orderer is listening on {}:{}", address.getHostString(), server.getPort());
             return new OrdererServer(orderer, server);
         } catch (IOException e) {
             throw ListenFailure.of(address, "--listen", e);
@@ -102,7 +104,7 @@ public final class OrdererServer implements AutoCloseable {
         server.shutdownNow();
         try {
             if (!server.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS)) {
-                log.warn("some calls did not end");
+                log.warn("Some calls were still running at shutdown");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -69,7 +69,7 @@ final class OrderingChannel {
         writing(List.of(update), () -> {
             chain.configure(self, successor.value());
             log.info(
-                    "block {} configures channel {} anew",
+                    "Applied a configuration update: block={} channel={}",
                     chain.height() - 1,
                     chain.rules().channel());
         });

@@ -71,8 +71,8 @@ record Submission(Envelope envelope, ByteString entry, String channel, int type,
                     "not-submittable", "envelopes of type " + type + " are made by orderers; submit a CONFIG_UPDATE"));
         }
         if (size() > limits.absoluteMaxBytes()) {
-            return Optional.of(
-                    new Rejection("too-large", size() + " bytes; the channel allows " + limits.absoluteMaxBytes()));
+            return Optional.of(new Rejection(
+                    "too-large", size() + " bytes exceed the channel's limit of " + limits.absoluteMaxBytes()));
         }
         return TransactionScan.check(List.of(entry));
     }

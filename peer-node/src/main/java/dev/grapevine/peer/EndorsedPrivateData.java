@@ -22,7 +22,7 @@ record EndorsedPrivateData(PeerNode node, Scheduler loop) {
                                         why -> secured.completeExceptionally(new EndorsementException(why.detail())),
                                         () -> secured.complete(null))),
                         () -> secured.completeExceptionally(
-                                new EndorsementException("this peer keeps no private data"))));
+                                new EndorsementException("this peer stores no private data"))));
         return secured;
     }
 }

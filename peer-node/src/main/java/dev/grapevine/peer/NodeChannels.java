@@ -145,7 +145,7 @@ final class NodeChannels implements ChannelAdministration {
     private Verdict<ChannelId> open(ChannelId channel) {
         Verdict<ChannelId> opened = openLedger(channel);
         if (!opened.isAccepted() && open.fail(channel, opened.rejection().toString())) {
-            log.error("channel {} cannot be opened, and is tried again: {}", channel, opened.rejection());
+            log.error("Cannot open a channel; retrying: channel={} reason={}", channel, opened.rejection());
         }
         return opened;
     }
@@ -178,7 +178,7 @@ final class NodeChannels implements ChannelAdministration {
         if (genesis.getHeader().getNumber() != 0) {
             return Verdict.rejected(
                     "not-genesis",
-                    "a channel is joined by its genesis block or a snapshot; this is block "
+                    "joining a channel needs its genesis block or a snapshot, but this is block "
                             + Long.toUnsignedString(genesis.getHeader().getNumber()));
         }
         return create(channel, () -> {
@@ -236,7 +236,7 @@ final class NodeChannels implements ChannelAdministration {
         } catch (IllegalArgumentException | InvalidSnapshotException e) {
             return Verdict.rejected("wrong-beginning", String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException e) {
-            String why = "the ledger of " + channel + " cannot be made: " + e.getMessage();
+            String why = "the ledger of " + channel + " cannot be created: " + e.getMessage();
             unjoined = Map.of(channel, why);
             return Verdict.rejected("no-ledger", why);
         }
@@ -252,7 +252,7 @@ final class NodeChannels implements ChannelAdministration {
         try {
             return join(channel, ledger);
         } catch (RuntimeException e) {
-            log.error("channel {} cannot be joined", channel, e);
+            log.error("Cannot join a channel: channel={}", channel, e);
             ledger.close();
             return Verdict.rejected("joining-failed", e.toString());
         }
@@ -304,7 +304,8 @@ final class NodeChannels implements ChannelAdministration {
             ledgers.leave(channel);
             return Verdict.accepted(channel);
         } catch (IOException e) {
-            return Verdict.rejected("not-noted", "left " + channel + " until the next start only: " + e.getMessage());
+            return Verdict.rejected(
+                    "not-noted", "left " + channel + ", but only until the next start: " + e.getMessage());
         }
     }
 

@@ -35,7 +35,7 @@ public record SendCriteria(
                     + " acknowledgements of at most " + maximumPeers + " peers");
         }
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("give the acknowledgements some time; the timeout is " + timeout);
+            throw new IllegalArgumentException("the acknowledgement timeout must be positive, but is " + timeout);
         }
     }
 
@@ -53,7 +53,7 @@ public record SendCriteria(
                 .toList();
         if (chosen.size() < minimumAcknowledgements) {
             acknowledged.completeExceptionally(new IllegalStateException(
-                    minimumAcknowledgements + " peers are needed, " + chosen.size() + " are there"));
+                    minimumAcknowledgements + " peers are needed, but only " + chosen.size() + " are available"));
             return;
         }
         SignedGossipMessage unsigned = SignedGossipMessage.unsigned(message);

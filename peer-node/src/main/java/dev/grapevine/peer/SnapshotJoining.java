@@ -58,14 +58,14 @@ final class SnapshotJoining {
         try {
             joined = join.apply(snapshot);
         } catch (RuntimeException e) {
-            log.error("joining with the snapshot in {} failed", snapshot, e);
+            log.error("Joining from a snapshot failed: directory={}", snapshot, e);
             joined = Verdict.rejected("joining-failed", e.toString());
         }
         synchronized (this) {
             folder = null;
         }
         if (!joined.isAccepted()) {
-            log.error("no channel is joined with the snapshot in {}: {}", snapshot, joined.rejection());
+            log.error("Joining from a snapshot was refused: directory={} reason={}", snapshot, joined.rejection());
         }
         return joined;
     }

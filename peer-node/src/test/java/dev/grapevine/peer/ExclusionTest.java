@@ -209,7 +209,7 @@ class ExclusionTest {
         assertThat(outsider.health().join())
                 .singleElement()
                 .satisfies(failure -> assertThat(failure.component() + " " + failure.reason())
-                        .startsWith("channel " + CHANNEL + " keeps this peer out by its configuration"));
+                        .startsWith("channel " + CHANNEL + " excludes this peer in its configuration"));
         assertThat(member.health().join()).isEmpty();
         assertThat(identities(member)).contains(outsider.pkiId());
 

@@ -120,7 +120,7 @@ class GossipPeerLifeTest {
         var verdict = peer.join(network.genesis).join();
 
         assertThat(verdict.rejection().detail())
-                .contains("the ledger of " + CHANNEL + " cannot be made")
+                .contains("the ledger of " + CHANNEL + " cannot be created")
                 .contains("File name too long");
         assertThat(peer.health().join())
                 .singleElement()

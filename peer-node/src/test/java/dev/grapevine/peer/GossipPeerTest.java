@@ -211,7 +211,7 @@ class GossipPeerTest {
         assertThat(acknowledged.keySet())
                 .extracting(RemotePeer::pkiId)
                 .containsExactlyInAnyOrder(peers.get(1).pkiId(), peers.get(2).pkiId());
-        assertThatThrownBy(tooMany::join).hasMessageContaining("3 peers are needed, 2 are there");
+        assertThatThrownBy(tooMany::join).hasMessageContaining("3 peers are needed, but only 2 are available");
         ends.forEach(Subscription::close);
     }
 

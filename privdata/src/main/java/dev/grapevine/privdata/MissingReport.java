@@ -85,12 +85,13 @@ public final class MissingReport {
         if (!warned && age >= Duration.ofMinutes(1).toSeconds()) {
             warned = true;
             LOG.warn(
-                    "channel {} lacks {} sets of private data, some for over a minute; 'grapevine ledger missing' lists them",
+                    "Private data is missing for over a minute: channel={} writeSets={}; 'grapevine ledger"
+                            + " missing' lists them",
                     context.channel(),
                     sets);
         } else if (warned && sets == 0) {
             warned = false;
-            LOG.info("channel {} has all its private data again", context.channel());
+            LOG.info("No private data is missing any more: channel={}", context.channel());
         }
     }
 

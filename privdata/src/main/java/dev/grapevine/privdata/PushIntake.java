@@ -30,7 +30,7 @@ final class PushIntake {
             // A Go peer does not answer either.
             context.count("empty");
         } else if (set.transaction().isEmpty()) {
-            refuse(received, new Rejection("no-transaction", "it is of no transaction"));
+            refuse(received, new Rejection("no-transaction", "the private data names no transaction"));
         } else {
             Runnable release = received.hold();
             context.<Verdict<Kept>>call(
@@ -47,7 +47,7 @@ final class PushIntake {
             @Nullable Verdict<Kept> verdict,
             @Nullable Throwable failure) {
         if (verdict == null) {
-            context.refuse("our disk", new Rejection("private-data-not-stored", String.valueOf(failure)));
+            context.refuse("the local ledger", new Rejection("private-data-not-stored", String.valueOf(failure)));
             received.acknowledge("private data could not be stored");
         } else if (!verdict.isAccepted()) {
             refuse(received, verdict.rejection());

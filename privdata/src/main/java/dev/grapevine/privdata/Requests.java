@@ -185,7 +185,8 @@ final class Requests {
                     offered.forEach(want -> want.offers--);
                     conclude(request, elements.keySet(), receipts == null ? Map.of() : receipts);
                     if (receipts == null) {
-                        context.refuse("our disk", new Rejection("private-data-not-stored", String.valueOf(failure)));
+                        context.refuse(
+                                "the local ledger", new Rejection("private-data-not-stored", String.valueOf(failure)));
                     }
                 });
     }

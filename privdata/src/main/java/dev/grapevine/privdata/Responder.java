@@ -38,7 +38,9 @@ final class Responder {
             context.rejections()
                     .report(
                             request.sender(),
-                            new Rejection("private-data-requests-full", MAX_WAITING + " requests wait already"));
+                            new Rejection(
+                                    "private-data-requests-full",
+                                    MAX_WAITING + " private data requests are already queued"));
         }
     }
 
@@ -61,7 +63,7 @@ final class Responder {
             ReceivedMessage request, @Nullable List<PvtDataElement> elements, @Nullable Throwable failure) {
         if (elements == null) {
             log.warn(
-                    "channel {}: private data asked for by {} cannot be read",
+                    "Cannot read private data for a pull request: channel={} peer={}",
                     context.channel(),
                     request.sender(),
                     failure);

@@ -106,7 +106,7 @@ final class Sweep {
             reading = false;
             if (running && sets == null) {
                 LOG.warn(
-                        "channel {}: the list of missing private data cannot be read now: {}",
+                        "Cannot read the list of missing private data: channel={} reason={}",
                         context.channel(),
                         String.valueOf(failure));
                 running = false;

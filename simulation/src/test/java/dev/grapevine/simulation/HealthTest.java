@@ -104,7 +104,7 @@ class HealthTest {
 
         assertThat(failures(lone))
                 .singleElement()
-                .satisfies(failure -> assertThat(failure.reason()).contains("at height 1 while others have 4"));
+                .satisfies(failure -> assertThat(failure.reason()).contains("at height 1 while other nodes are at 4"));
         scenario.network().ordering().mend();
         scenario.network().run(MINUTE);
         assertThat(failures(lone)).isEmpty();
@@ -129,7 +129,7 @@ class HealthTest {
         assertThat(failures(poor))
                 .singleElement()
                 .satisfies(failure -> assertThat(failure.reason())
-                        .startsWith("stands still for 2 minutes at height 1 while others have 4"));
+                        .startsWith("has been stalled for 2 minutes at height 1 while other nodes are at 4"));
 
         scenario.network().cutOffFromOrdering(List.of());
         scenario.network().run(MINUTE);

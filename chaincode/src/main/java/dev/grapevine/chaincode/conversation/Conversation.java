@@ -158,7 +158,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
             // The chaincode must not go on as if a key were missing, when the ledger has been closed for example.
             fail(EndorsementException.text(e));
         } catch (RuntimeException e) {
-            log.error("a request of chaincode {} could not be answered", invocation.chaincode(), e);
+            log.error("Cannot serve a shim request: chaincode={}", invocation.chaincode(), e);
             fail("this peer has failed at " + request.getType() + ": " + e);
         }
     }
@@ -189,7 +189,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
         if (!hasLogged) {
             hasLogged = true;
             log.info(
-                    "refused {} of chaincode {} in transaction {}: {}",
+                    "Refused a shim request: type={} chaincode={} transaction={} reason={}",
                     request.getType(),
                     invocation.chaincode(),
                     request.getTxid(),
@@ -251,7 +251,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
     public void fail(String why) {
         if (!last.isDone()) {
             log.warn(
-                    "chaincode {} has not finished transaction {}: {}",
+                    "Chaincode did not finish a transaction: chaincode={} transaction={} reason={}",
                     invocation.chaincode(),
                     invocation.proposal().transactionId(),
                     why);

@@ -19,8 +19,8 @@ public final class MemoryAccount implements AutoCloseable {
         private ExceededException(PackageId chaincode) {
             super(
                     "the transactions of chaincode " + chaincode
-                            + " need more memory than this peer has for one chaincode;"
-                            + " have them read in pages and write less at once, or give the peer a larger heap",
+                            + " exceed this peer's memory quota for one chaincode; use pagination and smaller writes,"
+                            + " or give the peer a larger heap",
                     null,
                     false,
                     false);

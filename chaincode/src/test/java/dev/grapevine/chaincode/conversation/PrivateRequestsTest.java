@@ -134,6 +134,7 @@ class PrivateRequestsTest {
         }
 
         assertThat(peer.said.get(0).getType()).isEqualTo(ChaincodeMessage.Type.RESPONSE);
-        assertThat(peer.said).anyMatch(said -> said.getPayload().toStringUtf8().contains("need more memory"));
+        assertThat(peer.said)
+                .anyMatch(said -> said.getPayload().toStringUtf8().contains("exceed this peer's memory quota"));
     }
 }

@@ -42,7 +42,7 @@ class EndorserTest {
     private static final int MEMORY = 96 << 20;
     private static final ByteString MEGABYTE = ByteString.copyFrom(new byte[1 << 20]);
     private static final Response OK = Response.newBuilder().setStatus(200).build();
-    private static final String TOO_MUCH = "need more memory than this peer has for one chaincode";
+    private static final String TOO_MUCH = "exceed this peer's memory quota for one chaincode";
 
     private final OfflineEndorser peer = new OfflineEndorser(MEMORY);
     private final ChaincodeStream shop = peer.deploy("shop", "escc");

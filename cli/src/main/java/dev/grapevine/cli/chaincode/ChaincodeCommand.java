@@ -35,7 +35,7 @@ public final class ChaincodeCommand {
 
     @Command(
             name = "query",
-            description = "Have a peer run a function, and print its result. Nothing is written.",
+            description = "Evaluate a chaincode function and print its result. Nothing is written to the ledger.",
             mixinStandardHelpOptions = true)
     void query(
             @Mixin ConnectionOptions node,

@@ -15,30 +15,29 @@ final class DefinitionOptions {
             names = {"-n", "--name"},
             required = true,
             paramLabel = "NAME",
-            description = "How the chaincode is called in the channel.")
+            description = "The chaincode's name in the channel.")
     private String name = "";
 
     @Option(
             names = {"-v", "--chaincode-version"},
             paramLabel = "VERSION",
-            description = "The version; at first " + FIRST_VERSION + ".")
+            description = "The version; " + FIRST_VERSION + " in the first deployment.")
     private @Nullable String version;
 
     @Option(
             names = "--policy",
             paramLabel = "POLICY",
-            description =
-                    "Who has to endorse, such as \"AND('Org1MSP.peer','Org2MSP.peer')\", or the path of a policy of the"
-                            + " channel; at first /Channel/Application/Endorsement.")
+            description = "The endorsement policy, such as \"AND('Org1MSP.peer','Org2MSP.peer')\", or the path of"
+                    + " a channel policy; /Channel/Application/Endorsement in the first deployment.")
     private @Nullable String policy;
 
     @Option(
             names = "--collections",
             paramLabel = "FILE",
-            description = "The collections of private data, in the JSON file that Fabric's commands take.")
+            description = "The private data collections, in the JSON format of Fabric's --collections-config.")
     private @Nullable Path collections;
 
-    @Option(names = "--init-required", description = "Whether a first call has to initialise each version.")
+    @Option(names = "--init-required", description = "Require an Init call for each version.")
     private @Nullable Boolean initRequired;
 
     @Option(names = "--no-init-required", description = "Undo --init-required.")

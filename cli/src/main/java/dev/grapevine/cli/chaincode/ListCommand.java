@@ -21,9 +21,8 @@ import picocli.CommandLine.Mixin;
 /** Shows how far each chaincode has come on a peer: installed, approved, committed, connected. */
 @Command(
         name = "list",
-        description =
-                "Show the chaincodes that are committed in a channel or approved for it, whether the peer is connected to them,"
-                        + " and its packages; only for administrators of its organisation.",
+        description = "List a channel's committed and approved chaincodes, the peer's connection to each, and"
+                + " the installed packages. Only for administrators of its organisation.",
         mixinStandardHelpOptions = true)
 final class ListCommand implements Runnable {
     @Mixin

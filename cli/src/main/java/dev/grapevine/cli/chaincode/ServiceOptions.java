@@ -18,13 +18,13 @@ final class ServiceOptions {
     @Option(
             names = "--chaincode-ca",
             paramLabel = "FILE",
-            description = "The CA of the chaincode's TLS certificate; at first the stream is not encrypted.")
+            description = "The CA of the chaincode's TLS certificate. Without one, the stream is not encrypted.")
     private @Nullable Path roots;
 
     @Option(
             names = "--chaincode-client-cert",
             paramLabel = "FILE",
-            description = "The TLS certificate that the peer shows the chaincode.")
+            description = "The TLS client certificate that the peer presents to the chaincode.")
     private @Nullable Path certificate;
 
     @Option(

@@ -16,11 +16,11 @@ import picocli.CommandLine.Parameters;
 /** Makes channels, and tells a running node which channels to be in. */
 @Command(
         name = "channel",
-        description = "Make a channel's first block; have a running node join, show and leave channels.",
+        description = "Create a genesis block, and join, inspect or leave channels.",
         mixinStandardHelpOptions = true,
         subcommands = {GenesisCommand.class, JoinCommand.class, InfoCommand.class})
 public final class ChannelCommand {
-    @Command(name = "list", description = "Show the channels a node is in.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the channels that a peer has joined.", mixinStandardHelpOptions = true)
     void list(@Mixin ConnectionOptions node) {
         List<String> channels = node.ask(connection -> new PeerClient(connection).channels());
         ObjectNode json = Json.object();
@@ -28,19 +28,16 @@ public final class ChannelCommand {
         node.print(json, channels.isEmpty() ? "no channels" : String.join(System.lineSeparator(), channels));
     }
 
-    @Command(
-            name = "fetch",
-            description = "Save one block of a node's chain to a file.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "fetch", description = "Save one of a peer's blocks to a file.", mixinStandardHelpOptions = true)
     void fetch(
             @Mixin ConnectionOptions node,
             @Mixin ChannelOption channel,
             @Parameters(
                             index = "0",
                             paramLabel = "NUMBER|oldest|newest|config",
-                            description = "Which block; config is the newest configuration block.")
+                            description = "The block to fetch; config is the newest configuration block.")
                     String which,
-            @Parameters(index = "1", paramLabel = "FILE", description = "Where to write it, serialised.") Path file) {
+            @Parameters(index = "1", paramLabel = "FILE", description = "The file to write.") Path file) {
         Block block = node.ask(connection -> new PeerClient(connection).block(channel.name(), which));
         Output.save(block, file);
         long number = block.getHeader().getNumber();
@@ -55,8 +52,8 @@ public final class ChannelCommand {
     @Command(
             name = "leave",
             description = {
-                "Have a node leave a channel; only for administrators of its organisation.",
-                "Its blocks stay on disk. Fabric's peers have no such call: it works with Grapevine nodes only."
+                "Make a peer leave a channel. Only for administrators of its organisation.",
+                "The ledger stays on disk. This works only with Grapevine peers."
             },
             mixinStandardHelpOptions = true)
     void leave(@Mixin ConnectionOptions node, @Mixin ChannelOption channel) {

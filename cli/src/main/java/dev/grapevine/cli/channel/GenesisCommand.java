@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "genesis",
         description = {
-            "Make a channel's genesis block, for development and tests.",
-            "Policies are those of Fabric's sample configuration, capabilities V2_0 (V2_5 for applications)."
+            "Create a channel's genesis block, for development and tests.",
+            "It has the policies of Fabric's sample configuration, and capabilities V2_0 (V2_5 for" + " applications)."
         },
         mixinStandardHelpOptions = true)
 final class GenesisCommand implements Runnable {
@@ -42,9 +42,8 @@ final class GenesisCommand implements Runnable {
             required = true,
             paramLabel = "MSPID=MSPDIR[,anchor=HOST:PORT...]",
             converter = OrganisationArgument.OfPeers.class,
-            description =
-                    "An organisation of peers: its MSP ID, its MSP directory (in cryptogen's layout the folder msp"
-                            + " of the organisation) and its anchor peers. Repeatable.")
+            description = "A peer organisation: its MSP ID, its MSP directory (the organisation's msp in"
+                    + " cryptogen's layout) and its anchor peers. Repeatable.")
     private List<OrganisationArgument> organisations = new ArrayList<>();
 
     @Option(
@@ -52,7 +51,7 @@ final class GenesisCommand implements Runnable {
             required = true,
             paramLabel = "MSPID=MSPDIR,endpoint=HOST:PORT...",
             converter = OrganisationArgument.OfOrderers.class,
-            description = "An organisation of orderers, with their addresses. Repeatable.")
+            description = "An orderer organisation, with its endpoints. Repeatable.")
     private List<OrganisationArgument> ordererOrganisations = new ArrayList<>();
 
     @Mixin
@@ -61,7 +60,7 @@ final class GenesisCommand implements Runnable {
     @Option(
             names = "--output",
             paramLabel = "FILE",
-            description = "Where to write the block (NAME.block in this folder).")
+            description = "The file to write (NAME.block in the current directory).")
     private @Nullable Path file;
 
     @Override
@@ -97,22 +96,22 @@ final class GenesisCommand implements Runnable {
                 names = "--batch-count",
                 paramLabel = "N",
                 defaultValue = "500",
-                description = "Most transactions in a block (${DEFAULT-VALUE}).")
+                description = "Maximum number of transactions in a block (${DEFAULT-VALUE}).")
         private int count;
 
         @Option(
                 names = "--batch-bytes",
                 paramLabel = "BYTES",
                 defaultValue = "10485760",
-                description = "Most bytes of transactions in a block (${DEFAULT-VALUE}).")
+                description = "Maximum bytes of transactions in a block (${DEFAULT-VALUE}).")
         private int bytes;
 
         @Option(
                 names = "--batch-preferred",
                 paramLabel = "BYTES",
                 defaultValue = "2097152",
-                description =
-                        "Bytes after which a block is cut, unless a single transaction is larger (${DEFAULT-VALUE}).")
+                description = "Preferred maximum bytes of a block, which a single transaction may exceed"
+                        + " (${DEFAULT-VALUE}).")
         private int preferred;
 
         @Option(
@@ -126,7 +125,7 @@ final class GenesisCommand implements Runnable {
         BatchLimits batch() {
             Duration longest = GoDuration.parse(timeout)
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "--batch-timeout is '" + timeout + "'; it must be a time such as 500ms, 2s or 1m"));
+                            "--batch-timeout is '" + timeout + "'; it must be a duration such as 500ms, 2s or 1m"));
             return new BatchLimits(count, bytes, preferred, longest);
         }
     }

@@ -17,9 +17,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "info",
         description = {
-            "Show the height of a node's chain and the hashes of its last two blocks.",
-            "While it is far behind the others, also how catching up goes; and how far its transactions are validated,"
-                    + " if not all are."
+            "Show a peer's ledger height and the hashes of its last two blocks.",
+            "If the peer is catching up or still validating stored blocks, also show the progress."
         },
         mixinStandardHelpOptions = true)
 final class InfoCommand implements Runnable {
@@ -55,7 +54,7 @@ final class InfoCommand implements Runnable {
         if (info.hasBootstrappingSnapshotInfo()) {
             long first = PeerClient.firstBlock(info);
             json.put("first_block", first);
-            line("first block", Long.toUnsignedString(first) + "; the channel was joined with a snapshot");
+            line("first block", Long.toUnsignedString(first) + "; the channel was joined from a snapshot");
         }
     }
 
@@ -67,7 +66,7 @@ final class InfoCommand implements Runnable {
         json.put("validated_height", status.getValidatedHeight()).put("validation_obstacle", obstacle);
         if (status.getValidatedHeight() < status.getHeight()) {
             String blocks = Long.toUnsignedString(status.getValidatedHeight());
-            line("validated", blocks + " blocks; " + (obstacle.isEmpty() ? "going on" : obstacle));
+            line("validated", blocks + " blocks; " + (obstacle.isEmpty() ? "in progress" : obstacle));
         }
     }
 

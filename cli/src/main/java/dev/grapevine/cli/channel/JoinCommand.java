@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "join",
         description = {
-            "Have a node join a channel; only for administrators of its organisation.",
-            "With a snapshot it has the channel's state at once, but no blocks before."
+            "Join a peer to a channel. Only for administrators of its organisation.",
+            "With a snapshot, the peer has the channel's state at once, but no earlier blocks."
         },
         mixinStandardHelpOptions = true)
 final class JoinCommand implements Runnable {
@@ -45,8 +45,8 @@ final class JoinCommand implements Runnable {
                 names = "--snapshot",
                 required = true,
                 paramLabel = "DIR",
-                description = "Instead of the block: a folder, where the node runs, with a snapshot that a Go peer or a"
-                        + " Grapevine node has taken.")
+                description = "A snapshot directory on the peer's machine, instead of a genesis block. The snapshot"
+                        + " may come from a Go or Grapevine peer.")
         private @Nullable Path snapshot;
     }
 
@@ -76,7 +76,7 @@ final class JoinCommand implements Runnable {
             LockSupport.parkNanos(POLL_NANOS);
         }
         if (before.containsAll(peer.channels())) {
-            throw new CommandFailure(node.address() + " could not join with the snapshot; its log says why");
+            throw new CommandFailure(node.address() + " could not join from the snapshot; its log says why");
         }
     }
 }

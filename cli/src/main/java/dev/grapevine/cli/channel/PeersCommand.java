@@ -20,9 +20,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "peers",
         description = {
-            "Show the peers that a node sees.",
-            "Who leads is known of the node's own organisation, and not by a plain Fabric peer.",
-            "Without --channel only for administrators of its organisation, else for whoever the channel lets ask."
+            "List the peers that a peer sees.",
+            "Only a Grapevine peer reports a leader, and only for its own organisation.",
+            "Without --channel, only administrators of its organisation may ask; otherwise the"
+                    + " channel's policies decide."
         },
         mixinStandardHelpOptions = true)
 public final class PeersCommand implements Runnable {
@@ -35,7 +36,7 @@ public final class PeersCommand implements Runnable {
     @Option(
             names = {"-c", "--channel"},
             paramLabel = "NAME",
-            description = "Only the peers of this channel, with the heights of their chains and who leads.")
+            description = "List only this channel's peers, with their heights and the leader.")
     private @Nullable String channel;
 
     @Override
@@ -60,8 +61,8 @@ public final class PeersCommand implements Runnable {
                 .status(
                         channel,
                         refusal -> node.output()
-                                .remark("Who leads is not shown: that is told to readers of " + channel + " only, and "
-                                        + node.address() + " says: " + refusal))
+                                .remark("The leader is not shown, because only readers of " + channel
+                                        + " may ask for it. " + node.address() + " says: " + refusal))
                 .map(status -> peers.stream().map(peer -> peer.with(status)).toList())
                 .orElse(peers);
     }

@@ -68,7 +68,7 @@ record SeenPeer(
                     peer.hasStateInfo() ? OptionalLong.of(height(peer.getStateInfo())) : OptionalLong.empty(),
                     Optional.empty());
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
-            throw new CommandFailure("the node's answer about a peer of " + organisation + " does not parse", e);
+            throw new CommandFailure("the peer's response about a peer of " + organisation + " does not parse", e);
         }
     }
 

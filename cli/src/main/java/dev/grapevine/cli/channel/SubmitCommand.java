@@ -28,11 +28,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "submit",
         description = {
-            "Submit transactions to an ordering service, as fast as it takes them. Each writes random bytes to a key"
-                    + " of its own.",
-            "No chaincode runs: the transactions are made here and endorsed with the keys of --endorser. They are"
-                    + " valid if these are peers of enough organisations, and once the chaincode is defined (--define)."
-                    + " Others are ordered and stored as well, but change no state."
+            "Submit test transactions to an ordering service as fast as it accepts them. Each writes"
+                    + " random bytes to its own key.",
+            "No chaincode runs: this command builds the transactions and endorses them with the keys"
+                    + " of --endorser. They are valid if the endorsers satisfy the policy and the chaincode is"
+                    + " defined (--define). Invalid transactions are stored too, but change no state."
         },
         mixinStandardHelpOptions = true)
 public final class SubmitCommand implements Callable<Integer> {
@@ -61,33 +61,33 @@ public final class SubmitCommand implements Callable<Integer> {
             names = "--count",
             paramLabel = "N",
             defaultValue = "1",
-            description = "How many transactions (${DEFAULT-VALUE}).")
+            description = "Number of transactions (${DEFAULT-VALUE}).")
     private long count;
 
     @Option(
             names = "--bytes",
             paramLabel = "S",
             defaultValue = "1000",
-            description = "Random bytes in each (${DEFAULT-VALUE}); headers and signatures come on top.")
+            description = "Random bytes in each transaction, excluding headers and signatures (${DEFAULT-VALUE}).")
     private int bytes;
 
     @Option(
             names = {"-n", "--chaincode"},
             paramLabel = "NAME",
             defaultValue = "load",
-            description = "The chaincode that is said to have written them (${DEFAULT-VALUE}).")
+            description = "The chaincode namespace to write to (${DEFAULT-VALUE}).")
     private String chaincode = "";
 
     @Option(
             names = "--endorser",
             paramLabel = "MSPID=MSPDIR",
-            description = "A peer that endorses, by its MSP ID and its MSP directory with the key. Repeatable.")
+            description = "An endorsing peer's MSP ID and its MSP directory, including the private key. Repeatable.")
     private Map<String, Path> endorsers = Map.of();
 
     @Option(
             names = "--define",
-            description =
-                    "Define the chaincode, and submit nothing else. Its transactions are valid from the next block on.")
+            description = "Only submit the chaincode definition. The chaincode's transactions are valid from the"
+                    + " next block on.")
     private boolean define;
 
     @Override

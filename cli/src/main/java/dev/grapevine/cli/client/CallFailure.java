@@ -30,8 +30,8 @@ final class CallFailure {
             new Reason("not an SSL/TLS record", "%s does not speak TLS; check the port, or leave out --tls-ca"),
             new Reason(
                     "unable to find valid certification path",
-                    "the TLS certificate of %s is of no authority in %4$s; name a file with its authority in --tls-ca"
-                            + " (or CORE_PEER_TLS_ROOTCERT_FILE)"),
+                    "the TLS certificate of %s was not issued by a CA in %4$s; give a file with its CA in"
+                            + " --tls-ca (or CORE_PEER_TLS_ROOTCERT_FILE)"),
             new Reason("the certificate is not for", "%2$s; give one of these in %3$s"));
     private static final Reason PLAIN = new Reason(
             "",
@@ -44,8 +44,8 @@ final class CallFailure {
 
     private static final Reason CERTIFIED = new Reason(
             "Received fatal alert",
-            "%s does not accept the TLS certificate in %5$s; it must be in date and of an authority that the node"
-                    + " trusts");
+            "%s does not accept the TLS certificate in %5$s; it must be unexpired and issued by a CA"
+                    + " that the node trusts");
 
     private CallFailure() {}
 

@@ -21,8 +21,8 @@ public final class CallerOptions {
             names = "--identity",
             paramLabel = "DIR",
             defaultValue = "${env:GRAPEVINE_IDENTITY}",
-            description = "Folder with the caller's msp and tls, in place of the options for their files; the MSP ID is"
-                    + " 'cluster' then, unless it is given (GRAPEVINE_IDENTITY).")
+            description = "A directory with the caller's msp and tls, instead of the separate options. The MSP ID"
+                    + " then defaults to 'cluster' (GRAPEVINE_IDENTITY).")
     private @Nullable Path folder;
 
     @Option(
@@ -71,7 +71,7 @@ public final class CallerOptions {
                     new TlsFiles(tls.resolve("ca.crt"), tls.resolve(name + ".crt"), tls.resolve(name + ".key")));
         }
         if (isGiven(tlsRoots) && isGiven(clientCertificate) != isGiven(clientKey)) {
-            throw new WrongUsage("a certificate is of no use without its key; give both --tls-cert and --tls-key (or"
+            throw new WrongUsage("a TLS client certificate needs its key; give both --tls-cert and --tls-key (or"
                     + " CORE_PEER_TLS_CLIENTCERT_FILE and CORE_PEER_TLS_CLIENTKEY_FILE)");
         }
         return Connection.open(address, identity(), new TlsFiles(tlsRoots, clientCertificate, clientKey));
@@ -99,14 +99,14 @@ public final class CallerOptions {
             return present(folder.resolve("msp"), "--identity (or GRAPEVINE_IDENTITY)");
         }
         if (mspDirectory == null || !isGiven(mspDirectory)) {
-            throw new WrongUsage("who calls? give --msp-dir (or CORE_PEER_MSPCONFIGPATH)");
+            throw new WrongUsage("the caller's identity is missing; give --msp-dir (or CORE_PEER_MSPCONFIGPATH)");
         }
         return present(mspDirectory, "--msp-dir (or CORE_PEER_MSPCONFIGPATH)");
     }
 
     private static Path present(Path directory, String option) {
         if (!Files.isDirectory(directory)) {
-            throw new CommandFailure("there is no folder " + directory.toAbsolutePath() + "; check " + option);
+            throw new CommandFailure("there is no directory " + directory.toAbsolutePath() + "; check " + option);
         }
         return directory;
     }
@@ -118,7 +118,7 @@ public final class CallerOptions {
         if (folder != null && isGiven(folder)) {
             return Cluster.LABEL;
         }
-        throw new WrongUsage("of which organisation is the caller? give --msp-id (or CORE_PEER_LOCALMSPID)");
+        throw new WrongUsage("the caller's MSP ID is missing; give --msp-id (or CORE_PEER_LOCALMSPID)");
     }
 
     private static boolean isGiven(@Nullable Path path) {

@@ -63,7 +63,8 @@ public final class Connection implements AutoCloseable {
     public static Connection open(String address, SigningIdentity identity, TlsFiles tls) {
         Endpoint endpoint = Endpoint.parse(address)
                 .accepted()
-                .orElseThrow(() -> new CommandFailure("'" + address + "' is no address; it must be like peer0:7051"));
+                .orElseThrow(() ->
+                        new CommandFailure("'" + address + "' is not a valid address; it must be like peer0:7051"));
         SslContext context = tls.context();
         NettyThreads network = NettyThreads.create(1);
         ManagedChannel channel = ClientChannels.to(endpoint, context)

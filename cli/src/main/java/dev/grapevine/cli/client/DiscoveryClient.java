@@ -64,10 +64,11 @@ public record DiscoveryClient(Connection connection) {
     private String denial(String channel) {
         try {
             return new PeerClient(connection).channels().contains(channel)
-                    ? "the node tells only who may write to channel " + channel + " whom it sees there: " + DENIED
-                    : "the node is not in channel " + channel + "; 'grapevine channel join' has it join";
+                    ? "the peer lists the members of channel " + channel + " only to its writers: " + DENIED
+                    : "the node is not in channel " + channel + "; join it with 'grapevine channel join'";
         } catch (CommandFailure stranger) {
-            return "the node is not in channel " + channel + ", or does not tell other organisations: " + DENIED;
+            return "the node is not in channel " + channel + ", or does not disclose that to other organisations: "
+                    + DENIED;
         }
     }
 }

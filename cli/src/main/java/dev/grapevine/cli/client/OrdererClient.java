@@ -118,7 +118,7 @@ public final class OrdererClient implements AutoCloseable {
         try {
             while (fault.isEmpty() && !wanted.getAsBoolean()) {
                 if (!news.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                    throw failure("it has answered nothing for " + PATIENCE.toSeconds() + " s");
+                    throw failure("it has not responded for " + PATIENCE.toSeconds() + " s");
                 }
             }
             if (!fault.isEmpty()) {

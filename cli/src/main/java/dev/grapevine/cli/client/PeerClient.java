@@ -112,7 +112,8 @@ public record PeerClient(Connection connection) {
         try {
             return Long.parseUnsignedLong(which);
         } catch (NumberFormatException e) {
-            throw new CommandFailure("which block is '" + which + "'? give a number, oldest, newest or config", e);
+            throw new CommandFailure(
+                    "'" + which + "' is not a valid block; give a number, oldest, newest or config", e);
         }
     }
 
@@ -183,7 +184,7 @@ public record PeerClient(Connection connection) {
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw new CommandFailure("the node's answer does not parse", e);
+            throw new CommandFailure("the node's response does not parse", e);
         }
     }
 }

@@ -14,17 +14,14 @@ import picocli.CommandLine.Parameters;
 /** Asks the programs of all members. */
 @Command(
         name = "ask",
-        description = "Have a node ask the programs of all other members, and show what each answers; only for"
-                + " administrators.",
+        description = "Send a request to the applications on all other members, and show each response. Only"
+                + " for administrators.",
         mixinStandardHelpOptions = true)
 public final class AskCommand implements Callable<Integer> {
     @Mixin
     private ConnectionOptions node = new ConnectionOptions();
 
-    @Parameters(
-            index = "0",
-            paramLabel = "TOPIC",
-            description = "What the question is about; programs listen to topics.")
+    @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic of the request.")
     private String topic = "";
 
     @Parameters(
@@ -32,14 +29,14 @@ public final class AskCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "VALUE",
             defaultValue = "",
-            description = "The question, a text.")
+            description = "The text of the request.")
     private String value = "";
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "5",
-            description = "How long to wait for answers (${DEFAULT-VALUE}).")
+            description = "How long to wait for responses (${DEFAULT-VALUE}).")
     private long seconds;
 
     @Override
@@ -48,7 +45,7 @@ public final class AskCommand implements Callable<Integer> {
                 .setTopic(topic)
                 .setValue(ByteString.copyFromUtf8(value))
                 .setTimeout(Duration.ofSeconds(seconds).toMillis());
-        MemberAnswers.print(node, MemberUse.newBuilder().setAsk(question), "there is nobody else");
+        MemberAnswers.print(node, MemberUse.newBuilder().setAsk(question), "there are no other members");
         return 0;
     }
 }

@@ -23,14 +23,14 @@ import picocli.CommandLine.Parameters;
 /** Makes the certificates of a cluster, and shows who is in it. */
 @Command(
         name = "cluster",
-        description = "Make the certificates of a cluster without a ledger, and show who is in it.",
+        description = "Create the certificates of a cluster without a ledger, and list its members.",
         mixinStandardHelpOptions = true)
 public final class ClusterCommand {
     @Command(
             name = "init",
             description = {
-                "Make an authority and the certificates of a cluster's members, a folder for each below DIR/peers.",
-                "Nobody else needs the rest of DIR; users/Admin@cluster in it is for commands."
+                "Create the CAs and member certificates of a cluster, with one directory per member in" + " DIR/peers.",
+                "Members need nothing else from DIR. Commands use the identity in" + " DIR/users/Admin@cluster."
             },
             mixinStandardHelpOptions = true)
     void init(
@@ -39,18 +39,19 @@ public final class ClusterCommand {
                             arity = "1..*",
                             paramLabel = "HOST",
                             description =
-                                    "The name of each member, by which others dial it. NAME=ADDRESS,... adds IP addresses and host names that they may dial as well.")
+                                    "Each member's name, by which others dial it. NAME=ADDRESS,... adds further IP addresses"
+                                            + " and host names.")
                     List<String> hosts,
             @Option(
                             names = "--output",
                             paramLabel = "DIR",
                             defaultValue = "cluster",
-                            description = "Where to write (${DEFAULT-VALUE}).")
+                            description = "The output directory (${DEFAULT-VALUE}).")
                     Path directory) {
         if (Files.exists(directory)) {
-            throw new CommandFailure(directory + " is there already; give another --output");
+            throw new CommandFailure(directory + " already exists; give another --output");
         }
-        output.during(() -> "making keys and certificates", () -> write(hosts, directory));
+        output.during(() -> "generating keys and certificates", () -> write(hosts, directory));
         List<String> names = hosts.stream().map(host -> host.split("=", 2)[0]).toList();
         ObjectNode json = Json.object();
         names.forEach(name -> json.withArray("members")
@@ -64,7 +65,7 @@ public final class ClusterCommand {
                             OrganisationSpec.members(hosts), Validity.startingNow(Instant.now()), new SecureRandom())
                     .writeInto(directory);
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure("no certificates can be made", e);
+            throw new CommandFailure("cannot create the certificates", e);
         } catch (IOException e) {
             throw new CommandFailure("cannot write to " + directory, e);
         }
@@ -72,7 +73,7 @@ public final class ClusterCommand {
 
     @Command(
             name = "members",
-            description = "Show the members that a node takes for alive, itself first; only for administrators.",
+            description = "List the live members that a node sees, starting with itself. Only for administrators.",
             mixinStandardHelpOptions = true)
     void members(@Mixin ConnectionOptions node) {
         MemberAnswers.print(node, MemberUse.newBuilder().setList(true), "no member");

@@ -16,24 +16,25 @@ import picocli.CommandLine.Parameters;
 /** Events among all members. */
 @Command(
         name = "event",
-        description = "Publish events to all members, and watch them; only for administrators.",
+        description = "Publish events to all members, and watch them. Only for administrators.",
         mixinStandardHelpOptions = true)
 public final class EventCommand {
-    private static final String NAME = "The name of the events.";
+    private static final String NAME = "The topic of the events.";
 
     @Command(
             name = "publish",
-            description = "Tell all members of an event; only for administrators.",
+            description = "Publish an event to all members. Only for administrators.",
             mixinStandardHelpOptions = true)
     void publish(
             @Mixin ConnectionOptions node,
             @Parameters(index = "0", paramLabel = "NAME", description = NAME) String name,
-            @Parameters(index = "1", paramLabel = "VALUE", description = "What has happened, a text.") String value,
+            @Parameters(index = "1", paramLabel = "VALUE", description = "The text of the event.") String value,
             @Option(
                             names = "--time-to-live",
                             paramLabel = "SECONDS",
                             defaultValue = "60",
-                            description = "For how long those are told who were cut off (${DEFAULT-VALUE}).")
+                            description = "The event's TTL: members that reconnect within this time still get it"
+                                    + " (${DEFAULT-VALUE}).")
                     long seconds) {
         MemberEvent.Builder event = MemberEvent.newBuilder()
                 .setName(name)
@@ -46,7 +47,7 @@ public final class EventCommand {
 
     @Command(
             name = "watch",
-            description = "Show events as they come, until it is ended; only for administrators.",
+            description = "Print events as they arrive, until interrupted. Only for administrators.",
             mixinStandardHelpOptions = true)
     void watch(
             @Mixin ConnectionOptions node,

@@ -50,7 +50,8 @@ final class GuardedJob {
         LockSupport.parkNanos(LOOK.toNanos());
         Set<ProcessHandle> others = family.living();
         if (!others.isEmpty()) {
-            remarks.accept("the command has ended; the lease is kept until what it has started has, too: process "
+            remarks.accept("the command has exited; the lease is kept until the processes that it started exit too:"
+                    + " process "
                     + others.stream().map(each -> Long.toString(each.pid())).collect(Collectors.joining(", ")));
         }
         while (!others.isEmpty()) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** Leases: what only one member may do at a time. */
 @Command(
         name = "lease",
-        description = "Do what only one member may do at a time; only for administrators.",
+        description = "Use leases for work that only one member may do at a time. Only for administrators.",
         mixinStandardHelpOptions = true)
 public final class LeaseCommand {
     /** As of a temporary failure in sysexits.h, so that callers can tell it from a failure of the command. */
@@ -38,13 +38,13 @@ public final class LeaseCommand {
                 paramLabel = "MEMBER,...",
                 split = ",",
                 defaultValue = "${env:GRAPEVINE_VOTERS}",
-                description = "The names of the three or five members that vote about it, always the same"
+                description = "The names of the three or five voting members, which must always be the same"
                         + " (GRAPEVINE_VOTERS).")
         private List<String> voters = List.of();
 
         private LeaseUse.Builder to(LeaseUse.Action action, long seconds) {
             if (voters.isEmpty()) {
-                throw new WrongUsage("who votes? give --voters (or GRAPEVINE_VOTERS)");
+                throw new WrongUsage("the voters are missing; give --voters (or GRAPEVINE_VOTERS)");
             }
             return LeaseUse.newBuilder()
                     .setAction(action)
@@ -60,18 +60,19 @@ public final class LeaseCommand {
                 names = "--duration",
                 paramLabel = "SECONDS",
                 defaultValue = "60",
-                description = "How long nobody else can have it if the node dies (${DEFAULT-VALUE}; up to 3600).")
+                description = "The lease duration: how long others must wait if the node dies (${DEFAULT-VALUE}; up to"
+                        + " 3600).")
         private long seconds;
     }
 
     @Command(
             name = "hold",
             description = {
-                "Run a command while a node has a lease; only for administrators.",
-                "The exit code is that of the command, or 75 if somebody else has the lease: then nothing was run.",
-                "The lease is kept until everything has ended that the command has started, and all of it is killed if"
-                        + " the lease is lost.",
-                "The command finds the lease's token in GRAPEVINE_LEASE_TOKEN."
+                "Run a command while a node holds a lease. Only for administrators.",
+                "The exit code is the command's, or 75 if another member holds the lease and nothing was" + " run.",
+                "The lease is kept until the command and all processes that it started have exited. They"
+                        + " are killed if the lease is lost.",
+                "The command gets the fencing token in GRAPEVINE_LEASE_TOKEN."
             },
             mixinStandardHelpOptions = true)
     int hold(
@@ -82,7 +83,7 @@ public final class LeaseCommand {
                             index = "1..*",
                             arity = "1..*",
                             paramLabel = "COMMAND",
-                            description = "The command and what it takes, after '--'.")
+                            description = "The command and its arguments, after '--'.")
                     List<String> command) {
         return new LeasedCommand(
                         node, lease.to(LeaseUse.Action.HOLD, term.seconds).build(), command)
@@ -92,8 +93,8 @@ public final class LeaseCommand {
 
     @Command(
             name = "take",
-            description = "Have a node take a lease and keep it until it is released, or the node stops; only for"
-                    + " administrators. The exit code is 1 if somebody else has it.",
+            description = "Make a node take a lease and hold it until it is released or the node stops. Only for"
+                    + " administrators. The exit code is 1 if another member holds it.",
             mixinStandardHelpOptions = true)
     void take(@Mixin ConnectionOptions node, @Mixin Wanted lease, @Mixin Term term) {
         MemberWord word =
@@ -106,8 +107,8 @@ public final class LeaseCommand {
 
     @Command(
             name = "show",
-            description = "Show who has a lease, and its token; only for administrators. The exit code is 1 if nobody"
-                    + " has it.",
+            description = "Show a lease's holder and fencing token. Only for administrators. The exit code is 1 if"
+                    + " nobody holds it.",
             mixinStandardHelpOptions = true)
     void show(@Mixin ConnectionOptions node, @Mixin Wanted lease) {
         List<MemberWord> words = ask(node, lease.to(LeaseUse.Action.SHOW, 1));
@@ -119,7 +120,8 @@ public final class LeaseCommand {
 
     @Command(
             name = "release",
-            description = "Have a node give back a lease, whoever has taken it there; only for administrators.",
+            description =
+                    "Make a node release a lease, regardless of which client took it. Only for" + " administrators.",
             mixinStandardHelpOptions = true)
     void release(
             @Mixin ConnectionOptions node,

@@ -110,7 +110,7 @@ final class LeasedCommand {
 
     private void loseIfOver() {
         if (System.nanoTime() - end >= 0) {
-            lose("the node was away for too long");
+            lose("the node was unreachable for too long");
         }
     }
 
@@ -135,8 +135,8 @@ final class LeasedCommand {
         try (Connection connection = node.open(node.address())) {
             new AdminClient(connection).useMembers(use(LeaseUse.Action.RELEASE), word -> {});
         } catch (CommandFailure unreachable) {
-            remark("the lease could not be given back; others can have it after " + wanted.getDuration() / 1_000
-                    + " s: " + unreachable.getMessage());
+            remark("the lease could not be released; others can take it after " + wanted.getDuration() / 1_000 + " s: "
+                    + unreachable.getMessage());
         }
     }
 }

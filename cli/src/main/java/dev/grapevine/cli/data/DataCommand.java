@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 /** Reads and changes maps that nodes share without a ledger. */
 @Command(
         name = "data",
-        description = "Read and change maps that nodes share without a ledger; only for administrators.",
+        description =
+                "Read and change replicated maps, which nodes share without a ledger. Only for" + " administrators.",
         mixinStandardHelpOptions = true)
 public final class DataCommand {
     private static final String KEY = "The key.";
@@ -29,7 +30,7 @@ public final class DataCommand {
     static final class MapArguments {
         @Option(
                 names = "--organisation",
-                description = "The map is that of the node's organisation alone, not everybody's.")
+                description = "Use the map of the node's organisation instead of the network-wide map.")
         private boolean organisation;
 
         @Parameters(index = "0", paramLabel = "MAP", description = "The name of the map.")
@@ -38,7 +39,7 @@ public final class DataCommand {
 
     @Command(
             name = "list",
-            description = "Show a map that nodes share without a ledger; only for administrators.",
+            description = "Show all entries of a shared map. Only for administrators.",
             mixinStandardHelpOptions = true)
     void list(@Mixin ConnectionOptions node, @Mixin MapArguments map) {
         use(node, map, SharedMapUse.newBuilder());
@@ -46,7 +47,7 @@ public final class DataCommand {
 
     @Command(
             name = "get",
-            description = "Show a key of a shared map; only for administrators.",
+            description = "Show a key of a shared map. Only for administrators.",
             mixinStandardHelpOptions = true)
     void get(
             @Mixin ConnectionOptions node,
@@ -57,18 +58,18 @@ public final class DataCommand {
 
     @Command(
             name = "put",
-            description = "Set a key of a shared map at all nodes that share it; only for administrators.",
+            description = "Set a key of a shared map on all nodes that share it. Only for administrators.",
             mixinStandardHelpOptions = true)
     void put(
             @Mixin ConnectionOptions node,
             @Mixin MapArguments map,
             @Parameters(index = "1", paramLabel = "KEY", converter = KeyText.class, description = KEY) String key,
-            @Parameters(index = "2", paramLabel = "VALUE", description = "The value, a text.") String value,
+            @Parameters(index = "2", paramLabel = "VALUE", description = "The value, as text.") String value,
             @Option(
                             names = "--time-to-live",
                             paramLabel = "SECONDS",
                             defaultValue = "0",
-                            description = "After how many seconds the value counts as deleted; 0: never.")
+                            description = "The value's TTL in seconds; 0 means that it never expires.")
                     long seconds) {
         use(
                 node,
@@ -81,7 +82,7 @@ public final class DataCommand {
 
     @Command(
             name = "delete",
-            description = "Delete a key of a shared map; only for administrators.",
+            description = "Delete a key of a shared map. Only for administrators.",
             mixinStandardHelpOptions = true)
     void delete(
             @Mixin ConnectionOptions node,

@@ -22,10 +22,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "demo",
         description = {
-            "Run a network on this machine: an orderer and some peers, each a process of its own.",
-            "A Java contract is deployed and called. Transactions are ordered, replicated and validated, some of them in"
-                    + " conflict; a follower is killed and catches up, the leader is killed and another takes over; and in the"
-                    + " end the peers' blocks, commit hashes and the value of a key are compared. Nothing is left running."
+            "Run a demo network on this machine, with an orderer and several peers as separate" + " processes.",
+            "The demo deploys and calls a Java contract, with some conflicting transactions. It"
+                    + " kills a follower, which catches up, and the leader, which is replaced. Finally it"
+                    + " compares the peers' blocks, commit hashes and one key's value, and stops all processes."
         },
         mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
@@ -40,33 +40,36 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--peers",
             paramLabel = "N",
             defaultValue = "4",
-            description = "How many peers (${DEFAULT-VALUE}; " + MIN_PEERS + " to " + MAX_PEERS + ").")
+            description = "Number of peers (${DEFAULT-VALUE}; " + MIN_PEERS + " to " + MAX_PEERS + ").")
     private int peers;
 
     @Option(
             names = "--blocks",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How many blocks (${DEFAULT-VALUE}).")
+            description = "Number of blocks (${DEFAULT-VALUE}).")
     private int blocks;
 
     @Option(
             names = "--block-bytes",
             paramLabel = "S",
             defaultValue = "10000",
-            description = "Bytes in each block's one transaction (${DEFAULT-VALUE}).")
+            description = "Size in bytes of each block's single transaction (${DEFAULT-VALUE}).")
     private int blockBytes;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where to keep keys, ledgers and logs; without, a temporary folder that is removed.")
+            description = "The directory for keys, ledgers and logs; by default a temporary one that is removed"
+                    + " afterwards.")
     private @Nullable Path directory;
 
-    @Option(names = "--keep", description = "Leave the network up afterwards, with a block a second, until Ctrl-C.")
+    @Option(
+            names = "--keep",
+            description = "Keep the network running afterwards, with one block per second, until Ctrl-C.")
     private boolean keep;
 
-    @Option(names = "--json", description = "Print one line of JSON at the end, and the story on stderr.")
+    @Option(names = "--json", description = "Print one line of JSON at the end, and the progress on stderr.")
     private boolean json;
 
     @Override

@@ -40,8 +40,8 @@ public final class DemoContract extends NodeProcess {
     public static Path jar() {
         Path jar = Installation.resolve("demo").resolve("claims-contract.jar");
         if (!Files.isRegularFile(jar)) {
-            throw new CommandFailure("the demonstration needs its contract in " + jar
-                    + "; run it from a checkout or the archive, which have it");
+            throw new CommandFailure("the demo needs its contract in " + jar
+                    + "; run it from a checkout or the archive, which include it");
         }
         return jar;
     }

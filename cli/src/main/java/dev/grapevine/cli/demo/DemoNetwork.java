@@ -80,7 +80,7 @@ final class DemoNetwork implements AutoCloseable {
     static DemoNetwork create(Path folder, int count) {
         if (Files.exists(folder.resolve(CHANNEL + ".block"))) {
             throw new CommandFailure(
-                    folder + " holds the network of an earlier demonstration; remove it, or name another folder");
+                    folder + " holds the network of an earlier demo; remove it, or name another directory");
         }
         try {
             return new DemoNetwork(folder, count);

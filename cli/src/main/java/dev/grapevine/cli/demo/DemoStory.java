@@ -46,7 +46,7 @@ final class DemoStory {
         table.say("starting an orderer and " + peers + " peers");
         network.start();
         waitFor("the peers to answer", () -> running().size() == peers);
-        table.say("every peer shows the network in a browser, peer0 at "
+        table.say("every peer has a status page for the browser; peer0's is at "
                 + network.peers().get(0).page());
         network.joinAll();
         table.say("joined channel " + DemoNetwork.CHANNEL + "; the peers find each other and elect a leader");
@@ -78,7 +78,7 @@ final class DemoStory {
         waitFor("the contract to answer", claims::answers);
         table.say(RIVALS.size() + " clients call the contract through peer0's gateway; each finds '" + KEY
                 + "' free and claims it");
-        table.say("the ledger decides: " + String.join(", ", claims.race(KEY, RIVALS)));
+        table.say("the validation codes: " + String.join(", ", claims.race(KEY, RIVALS)));
         ordered += RIVALS.size();
         waitFor("every running peer to have " + ordered + " blocks", () -> atHeight(ordered));
     }
@@ -204,12 +204,13 @@ final class DemoStory {
             Optional<NodeProcess> ended =
                     expected.stream().filter(process -> !process.isAlive()).findFirst();
             if (ended.isPresent()) {
-                throw new CommandFailure(ended.get().name() + " has ended by itself:\n"
+                throw new CommandFailure(ended.get().name() + " exited unexpectedly:\n"
                         + ended.get().lastWords());
             }
             if (System.nanoTime() - deadline > 0) {
-                throw new CommandFailure("waited " + PATIENCE.toSeconds() + " s in vain for " + what
-                        + "; the orderer says:\n" + network.processes().get(0).lastWords());
+                throw new CommandFailure("timed out after " + PATIENCE.toSeconds() + " s waiting for " + what
+                        + "; the orderer's log says:\n"
+                        + network.processes().get(0).lastWords());
             }
             table.live(network.peers());
             LockSupport.parkNanos(LOOK.toNanos());

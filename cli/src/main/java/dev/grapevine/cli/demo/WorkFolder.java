@@ -14,7 +14,7 @@ public record WorkFolder(Path path, boolean temporary) implements AutoCloseable 
             Path folder = given == null ? Files.createTempDirectory("grapevine") : Files.createDirectories(given);
             return new WorkFolder(folder.toAbsolutePath(), given == null);
         } catch (IOException e) {
-            throw new CommandFailure("cannot make a folder for the files", e);
+            throw new CommandFailure("cannot create a working directory", e);
         }
     }
 
@@ -24,7 +24,7 @@ public record WorkFolder(Path path, boolean temporary) implements AutoCloseable 
             try {
                 PrivateFiles.deleteTree(path);
             } catch (IOException e) {
-                throw new CommandFailure("cannot remove the temporary folder " + path, e);
+                throw new CommandFailure("cannot remove the temporary directory " + path, e);
             }
         }
     }

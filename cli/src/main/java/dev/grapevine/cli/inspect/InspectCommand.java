@@ -25,37 +25,37 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Shows what is inside a block, an envelope, a gossip message, an identity or a configuration block. */
-@Command(name = "inspect", description = "Show as JSON what is inside a file.", mixinStandardHelpOptions = true)
+@Command(name = "inspect", description = "Decode a file and print it as JSON.", mixinStandardHelpOptions = true)
 public final class InspectCommand {
     @Spec
     private CommandSpec spec;
 
-    @Command(name = "block", description = "A common.Block.", mixinStandardHelpOptions = true)
+    @Command(name = "block", description = "Decode a common.Block.", mixinStandardHelpOptions = true)
     void block(@Parameters(paramLabel = "FILE", description = "The serialised block.") Path file) {
         print(BlockView.of(Input.block(file)));
     }
 
-    @Command(name = "envelope", description = "A common.Envelope.", mixinStandardHelpOptions = true)
+    @Command(name = "envelope", description = "Decode a common.Envelope.", mixinStandardHelpOptions = true)
     void envelope(@Parameters(paramLabel = "FILE", description = "The serialised envelope.") Path file) {
         print(EnvelopeView.of(Input.parse(file, Envelope.parser(), "common.Envelope")));
     }
 
     @Command(
             name = "message",
-            description = "A gossip.Envelope, one frame of a stream.",
+            description = "Decode a gossip.Envelope, which is one frame of a stream.",
             mixinStandardHelpOptions = true)
     void message(@Parameters(paramLabel = "FILE", description = "The serialised gossip envelope.") Path file) {
         print(MessageView.of(file, Input.read(file)));
     }
 
-    @Command(name = "identity", description = "An msp.SerializedIdentity.", mixinStandardHelpOptions = true)
+    @Command(name = "identity", description = "Decode an msp.SerializedIdentity.", mixinStandardHelpOptions = true)
     void identity(@Parameters(paramLabel = "FILE", description = "The serialised identity.") Path file) {
         print(IdentityView.ofFile(file));
     }
 
     @Command(
             name = "config",
-            description = "The channel configuration in a configuration block.",
+            description = "Decode the channel configuration in a configuration block.",
             mixinStandardHelpOptions = true)
     void config(@Parameters(paramLabel = "FILE", description = "The serialised configuration block.") Path file) {
         print(ConfigView.of(file, Input.block(file)));
@@ -111,7 +111,7 @@ public final class InspectCommand {
             try {
                 message = SignedGossipMessage.parse(bytes);
             } catch (MalformedMessageException e) {
-                throw new CommandFailure(file + " is no gossip message", e);
+                throw new CommandFailure(file + " is not a gossip message", e);
             }
             ObjectNode view = Json.object();
             view.put("type", message.type().name().toLowerCase(Locale.ROOT));

@@ -39,7 +39,8 @@ public final class BlockFiles implements Iterator<Block>, AutoCloseable {
             this.prefix = zip == null ? "" : directoryOfBlocks(zip, source);
             demandNoGap();
         } catch (IOException e) {
-            throw new CommandFailure("cannot read " + source + ", which should be a folder or a zip file of blocks", e);
+            throw new CommandFailure(
+                    "cannot read " + source + ", which should be a directory or a zip file of blocks", e);
         }
     }
 
@@ -71,7 +72,7 @@ public final class BlockFiles implements Iterator<Block>, AutoCloseable {
             }
             if (missing == 0 || !numbers.isEmpty()) {
                 throw new CommandFailure("there is no " + missing + ".block in " + source
-                        + "; a chain is validated from its beginning and without a gap");
+                        + "; validation needs all blocks from the genesis block on");
             }
         }
     }

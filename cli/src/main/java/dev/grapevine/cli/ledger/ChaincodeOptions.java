@@ -20,7 +20,7 @@ final class ChaincodeOptions {
             names = {"-n", "--chaincode"},
             required = true,
             paramLabel = "NAME",
-            description = "The chaincode whose keys they are.")
+            description = "The chaincode that owns the keys.")
     private String name = "";
 
     ConnectionOptions node() {

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "compare",
         description = {
-            "Compare the ledgers of two peers by their commit hashes, and find the first block that they have judged"
-                    + " differently.",
+            "Compare two peers' ledgers by their commit hashes, and find the first block that they"
+                    + " validated differently.",
             "Either may be a Go peer. The exit code is 1 if there is a difference."
         },
         mixinStandardHelpOptions = true)
@@ -54,8 +54,8 @@ final class CompareCommand implements Callable<Integer> {
         long height = Math.min(ours.getHeight(), theirs.getHeight());
         if (height <= first) {
             throw new CommandFailure(
-                    "the two have no block in common yet: one has joined with a snapshot and begins with" + " block "
-                            + first + ", the other ends before");
+                    "the two peers have no block in common yet: one joined from a snapshot and starts at" + " block "
+                            + first + ", which the other has not reached");
         }
         Pair last = new Pair(here, there, height - 1);
         if (last.isEqual()) {
@@ -113,7 +113,7 @@ final class CompareCommand implements Callable<Integer> {
             ClaimedVerdict verdict = ClaimedVerdict.of(block);
             if (verdict.commitHash().isEmpty() && number > 0) {
                 throw new CommandFailure(peer + " has no commit hash for block " + number + " of " + channel.name()
-                        + ": it has not validated that yet, or cannot; its log says more");
+                        + ": it has not validated that block yet, or cannot; see its log");
             }
             return verdict;
         }
@@ -125,7 +125,7 @@ final class CompareCommand implements Callable<Integer> {
 
         List<String> differences() {
             if (!here.getHeader().equals(there.getHeader())) {
-                return List.of("these are different blocks: the chains are not the same");
+                return List.of("the blocks themselves differ, so these are different chains");
             }
             List<String> differences = new ArrayList<>();
             for (int index = 0; index < here.getData().getDataCount(); index++) {
@@ -137,7 +137,7 @@ final class CompareCommand implements Callable<Integer> {
                 }
             }
             return differences.isEmpty()
-                    ? List.of("the codes are the same, and what the transactions wrote is not")
+                    ? List.of("the validation codes are equal, but the transactions' writes differ")
                     : differences;
         }
 

@@ -28,12 +28,12 @@ import picocli.CommandLine.Parameters;
             ReplayCommand.class
         })
 public final class LedgerCommand {
-    private static final String COLLECTION = "Read the private data of this collection; only for its members.";
+    private static final String COLLECTION = "Read the private data of this collection. Only for its members.";
 
     @Command(
             name = "get",
             description = {
-                "Show the values that keys of a chaincode have in a node's world state.",
+                "Show the values of a chaincode's keys in a peer's world state.",
                 "The exit code is 1 if one of them does not exist."
             },
             mixinStandardHelpOptions = true)
@@ -59,8 +59,7 @@ public final class LedgerCommand {
 
     @Command(
             name = "list",
-            description = "Show the keys of a chaincode and their values in a node's world state, in the order of their"
-                    + " bytes.",
+            description = "List a chaincode's keys and values in a peer's world state, in byte order.",
             mixinStandardHelpOptions = true)
     void list(
             @Mixin ChaincodeOptions chaincode,
@@ -71,7 +70,7 @@ public final class LedgerCommand {
                             paramLabel = "START",
                             defaultValue = "",
                             converter = KeyText.class,
-                            description = "The first key; without it, the list begins with the chaincode's first key.")
+                            description = "The first key; by default the chaincode's first key.")
                     String start,
             @Parameters(
                             index = "1",
@@ -79,7 +78,7 @@ public final class LedgerCommand {
                             paramLabel = "END",
                             defaultValue = "",
                             converter = KeyText.class,
-                            description = "The key before which to stop; without it, none.")
+                            description = "The end key, which is excluded; by default the list runs to the end.")
                     String end) {
         chaincode.tell(state -> state.list(collection, start, end)
                 .forEachRemaining(key -> print(chaincode, key, KeyText.of(key.getKey()) + "\t")));
@@ -96,9 +95,9 @@ public final class LedgerCommand {
     @Command(
             name = "history",
             description = {
-                "Show the changes that valid transactions have made to keys of a chaincode, the newest first.",
-                "Up to a thousand of each key are shown, with the place of the transaction (block:position), its time"
-                        + " and its id."
+                "Show the history of a chaincode's keys, newest change first.",
+                "Up to 1,000 changes are shown per key, each with its transaction's position"
+                        + " (block:index), timestamp and ID."
             },
             mixinStandardHelpOptions = true)
     void history(

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "missing",
         description = {
-            "Show the private data that a node should have and lacks: since when, which peers it has asked, and what they said.",
+            "Show a peer's missing private data: how long it has been missing, which peers were"
+                    + " asked, and how they responded.",
             "Only for administrators of its organisation. The exit code is 1 if anything is missing."
         },
         mixinStandardHelpOptions = true)
@@ -40,7 +41,7 @@ final class MissingCommand implements Callable<Integer> {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "20",
-            description = "List so many sets one by one, the newest first (${DEFAULT-VALUE}).")
+            description = "Number of write sets to list individually, newest first (${DEFAULT-VALUE}).")
     private int limit;
 
     @Override

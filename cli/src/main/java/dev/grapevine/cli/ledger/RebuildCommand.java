@@ -17,10 +17,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rebuild",
         description = {
-            "Have a node compute codes, state and indexes of a channel anew from its stored blocks, and wait until it"
-                    + " has.",
-            "Only for administrators of its organisation. The node replicates and serves blocks meanwhile; it answers"
-                    + " no questions about the state. It goes on if this command is ended, and after a restart."
+            "Rebuild a channel's validation codes, state and indexes from a peer's stored blocks,"
+                    + " and wait until that is done.",
+            "Only for administrators of its organisation. Meanwhile the peer replicates and serves"
+                    + " blocks, but refuses state queries. The rebuild continues if this command is"
+                    + " interrupted or the peer restarts."
         },
         mixinStandardHelpOptions = true)
 final class RebuildCommand implements Runnable {
@@ -36,8 +37,8 @@ final class RebuildCommand implements Runnable {
             names = "--from",
             paramLabel = "N",
             defaultValue = "0",
-            description = "The first block whose transactions are checked again (${DEFAULT-VALUE}). The codes of those"
-                    + " before are taken over, which is much faster.")
+            description = "The first block to validate again (${DEFAULT-VALUE}). Earlier blocks keep their"
+                    + " validation codes, which is much faster.")
     private long from;
 
     private volatile String progress = "beginning";
@@ -68,9 +69,9 @@ final class RebuildCommand implements Runnable {
     private ChannelStatusResponse status(AdminClient admin) {
         ChannelStatusResponse status = admin.status(channel.name(), refusal -> {
                     throw new CommandFailure(
-                            "the ledger is being rebuilt, but how far it is may not be asked: " + refusal);
+                            "the ledger is being rebuilt, but the caller may not query the progress: " + refusal);
                 })
-                .orElseThrow(() -> new CommandFailure(node.address() + " does not tell how far it is"));
+                .orElseThrow(() -> new CommandFailure(node.address() + " does not report its progress"));
         if (!status.getValidationObstacle().isEmpty()) {
             throw new CommandFailure(status.getValidationObstacle());
         }

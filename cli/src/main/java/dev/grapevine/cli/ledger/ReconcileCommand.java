@@ -12,8 +12,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "reconcile",
         description = {
-            "Have a node ask other peers now for all private data that it lacks, instead of at each set's next attempt.",
-            "Only for administrators of its organisation. It does not wait for the answers: 'ledger missing' shows them."
+            "Make a peer pull all its missing private data now, instead of waiting for the next" + " retry.",
+            "Only for administrators of its organisation. The command does not wait for the"
+                    + " responses; 'ledger missing' shows them."
         },
         mixinStandardHelpOptions = true)
 final class ReconcileCommand implements Runnable {
@@ -35,6 +36,6 @@ final class ReconcileCommand implements Runnable {
                 Json.object().put("channel", channel.name()).put("sets", sets),
                 sets == 0
                         ? "no private data of " + channel.name() + " is missing"
-                        : node.address() + " asks for the sets that it lacks: " + sets);
+                        : node.address() + " is pulling its missing private write sets: " + sets);
     }
 }

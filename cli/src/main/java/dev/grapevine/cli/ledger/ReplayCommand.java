@@ -37,10 +37,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "replay",
         description = {
-            "Validate a chain as a committing peer does, from its genesis block on, and tell the validation codes and"
-                    + " the commit hash of every block.",
-            "Where the blocks bring a peer's codes and hashes, differences are told on stderr, and the exit code is 1.",
-            "Who has signed the blocks is not asked."
+            "Validate a chain offline from its genesis block, as a committing peer does, and print"
+                    + " each block's validation codes and commit hash.",
+            "If the blocks contain a peer's codes and hashes, differences are reported on stderr,"
+                    + " and the exit code is 1.",
+            "The orderers' signatures are not checked."
         },
         mixinStandardHelpOptions = true)
 final class ReplayCommand implements Callable<Integer> {
@@ -52,26 +53,28 @@ final class ReplayCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "BLOCKS",
             description =
-                    "A folder or a zip file with 0.block, 1.block and so on, as an orderer or a peer serves them.")
+                    "A directory or zip file with 0.block, 1.block and so on, as served by an orderer or a" + " peer.")
     private Path blocks = Path.of("");
 
     @Option(
             names = "--snapshot",
             paramLabel = "DIR",
-            description = "Write the files of Fabric's snapshot after the last block into this folder.")
+            description = "Write a Fabric snapshot of the last block into this directory.")
     private @Nullable Path snapshot;
 
     @Option(
             names = "--state-database",
             paramLabel = "leveldb|couchdb",
-            description = "The state database of the channel's peers (leveldb): those with CouchDB refuse some writes.")
+            description =
+                    "The state database of the channel's peers (leveldb). Peers with CouchDB refuse some" + " writes.")
     private StateDatabase database = StateDatabase.LEVELDB;
 
     @Option(
             names = "--private-data",
             paramLabel = "FILE",
-            description =
-                    "Apply private data too: a line of JSON for each transaction, with block, transaction and data (rwset.TxPvtReadWriteSet in base64). With --json each block then lists its changes of private values.")
+            description = "Also apply private data from this file, which has one line of JSON per transaction,"
+                    + " with block, transaction and data (rwset.TxPvtReadWriteSet in base64). With --json,"
+                    + " each block then lists its private changes.")
     private @Nullable Path privateData;
 
     @Option(names = "--json", description = "Print a line of JSON for each block: number, codes, commit_hash.")
@@ -116,7 +119,7 @@ final class ReplayCommand implements Callable<Integer> {
                             .getErr()
                             .println("transaction " + set.place() + ": the private data for collection "
                                     + set.collection().collection().toStringUtf8() + " does not match its hashes"));
-            return summary(state.store().savepoint()) + "\n" + state.missing() + " sets of private data missing"
+            return summary(state.store().savepoint()) + "\n" + state.missing() + " private write sets missing"
                     + snapshot(replay);
         }
     }

@@ -14,15 +14,15 @@ import picocli.CommandLine.Option;
 /** Has a running node take snapshots of its ledgers. */
 @Command(
         name = "snapshot",
-        description = "Have a node take snapshots of a channel's ledger, for other peers to join with or to compare.",
+        description = "Manage ledger snapshots, from which other peers can join a channel.",
         mixinStandardHelpOptions = true)
 public final class SnapshotCommand {
     @Command(
             name = "request",
             description = {
-                "Ask a node for a snapshot of a channel's ledger; only for administrators of its organisation.",
-                "It is taken as soon as the node has committed the block, and written to completed/CHANNEL/BLOCK below"
-                        + " the node's ledger.snapshots.rootDir."
+                "Request a snapshot of a channel's ledger. Only for administrators of the peer's" + " organisation.",
+                "The peer takes it as soon as the block is committed, and writes it to"
+                        + " completed/CHANNEL/BLOCK in its ledger.snapshots.rootDir."
             },
             mixinStandardHelpOptions = true)
     void request(
@@ -32,18 +32,18 @@ public final class SnapshotCommand {
                             names = {"-b", "--block"},
                             paramLabel = "NUMBER",
                             description =
-                                    "After which block; without it, after the last one that the node has committed.")
+                                    "The block after which to take the snapshot; by default the last committed block.")
                     long block) {
         node.tell(connection -> new SnapshotClient(connection).request(channel.name(), block));
         node.print(
                 answer(node, channel).put("requested", true),
-                node.address() + " takes a snapshot of " + channel.name() + " after "
+                node.address() + " will take a snapshot of " + channel.name() + " after "
                         + (block == 0 ? "its last block" : "block " + block));
     }
 
     @Command(
             name = "cancel",
-            description = "Take a request for a snapshot back; only for administrators of the node's organisation.",
+            description = "Cancel a snapshot request. Only for administrators of the peer's organisation.",
             mixinStandardHelpOptions = true)
     void cancel(
             @Mixin ConnectionOptions node,
@@ -52,12 +52,12 @@ public final class SnapshotCommand {
                             names = {"-b", "--block"},
                             required = true,
                             paramLabel = "NUMBER",
-                            description = "The block after which it was to be taken.")
+                            description = "The block number of the request.")
                     long block) {
         node.tell(connection -> new SnapshotClient(connection).cancel(channel.name(), block));
         node.print(
                 answer(node, channel).put("cancelled", true),
-                node.address() + " takes no snapshot of " + channel.name() + " after block " + block);
+                node.address() + " has cancelled the snapshot of " + channel.name() + " after block " + block);
     }
 
     private static ObjectNode answer(ConnectionOptions node, ChannelOption channel) {
@@ -67,9 +67,9 @@ public final class SnapshotCommand {
     @Command(
             name = "list",
             description = {
-                "Show after which blocks a node has yet to take snapshots, or is taking one; only for administrators"
-                        + " of its organisation.",
-                "Those that are taken lie in the node's folder for them."
+                "List a peer's pending and running snapshot requests. Only for administrators of its"
+                        + " organisation.",
+                "Completed snapshots are in the peer's snapshot directory."
             },
             mixinStandardHelpOptions = true)
     void list(@Mixin ConnectionOptions node, @Mixin ChannelOption channel) {

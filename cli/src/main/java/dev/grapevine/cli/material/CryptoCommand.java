@@ -23,15 +23,16 @@ import picocli.CommandLine.Option;
 /** Makes keys and certificates. */
 @Command(
         name = "crypto",
-        description = "Make keys and certificates for development and tests.",
+        description = "Generate keys and certificates for development and tests.",
         mixinStandardHelpOptions = true)
 public final class CryptoCommand {
     /** Does what cryptogen generate does. */
     @Command(
             name = "generate",
             description = {
-                "Make the keys and certificates of organisations from cryptogen's input, in cryptogen's layout.",
-                "An organisation that is there already is left alone, and the command fails."
+                "Generate organisations' keys and certificates from cryptogen's configuration, in"
+                        + " cryptogen's layout.",
+                "If an organisation already exists, it is left unchanged and the command fails."
             },
             mixinStandardHelpOptions = true)
     void generate(
@@ -41,25 +42,26 @@ public final class CryptoCommand {
                             required = true,
                             paramLabel = "FILE",
                             description =
-                                    "Which organisations, peers, orderers and users: cryptogen's crypto-config.yaml.")
+                                    "The crypto-config.yaml that lists the organisations, peers, orderers and users.")
                     Path config,
             @Option(
                             names = "--output",
                             paramLabel = "DIR",
                             defaultValue = "crypto-config",
-                            description = "Where to write (${DEFAULT-VALUE}).")
+                            description = "The output directory (${DEFAULT-VALUE}).")
                     Path directory,
             @Option(
                             names = "--replace",
                             description =
-                                    "Make new authorities for organisations that are there. What the old ones issued"
-                                            + " becomes worthless.")
+                                    "Create new CAs for existing organisations. Certificates from the old CAs become"
+                                            + " unusable.")
                     boolean replace) {
         List<OrganisationSpec> specs = specs(config);
         if (!replace) {
             specs.forEach(spec -> demandNew(spec.folder(directory)));
         }
-        List<String> folders = output.during(() -> "making keys and certificates", () -> generate(specs, directory));
+        List<String> folders =
+                output.during(() -> "generating keys and certificates", () -> generate(specs, directory));
         ObjectNode json = Json.object();
         folders.forEach(json.putArray("organisations")::add);
         output.print(json, String.join(System.lineSeparator(), folders));
@@ -69,9 +71,10 @@ public final class CryptoCommand {
     @Command(
             name = "extend",
             description = {
-                "Make the keys and certificates of peers, orderers and users that organisations lack, by the"
-                        + " organisations' own authorities.",
-                "Organisations that are not there are made, if others are. What is there is left alone."
+                "Generate the missing keys and certificates of peers, orderers and users, using their"
+                        + " organisations' existing CAs.",
+                "If at least one organisation exists, missing organisations are created too. Existing"
+                        + " files are left unchanged."
             },
             mixinStandardHelpOptions = true)
     void extend(
@@ -80,18 +83,19 @@ public final class CryptoCommand {
                             names = "--config",
                             required = true,
                             paramLabel = "FILE",
-                            description = "Which organisations, peers, orderers and users there are to be.")
+                            description =
+                                    "The crypto-config.yaml that lists the organisations, peers, orderers and users.")
                     Path config,
             @Option(
                             names = "--input",
                             paramLabel = "DIR",
                             defaultValue = "crypto-config",
-                            description = "Where the organisations are (${DEFAULT-VALUE}).")
+                            description = "The directory with the existing organisations (${DEFAULT-VALUE}).")
                     Path directory) {
         List<OrganisationSpec> specs = specs(config);
         if (specs.stream().noneMatch(spec -> Files.exists(spec.folder(directory)))) {
             throw new CommandFailure("no organisation of " + config + " is in " + directory.toAbsolutePath()
-                    + "; give the folder that has them with --input, or make them with 'grapevine crypto generate'");
+                    + "; give their directory with --input, or create them with 'grapevine crypto generate'");
         }
         List<String> members = new ArrayList<>();
         try {
@@ -105,7 +109,7 @@ public final class CryptoCommand {
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
-            throw new CommandFailure("cannot extend what is in " + directory, e);
+            throw new CommandFailure("cannot extend the organisations in " + directory, e);
         }
         ObjectNode json = Json.object();
         members.forEach(json.putArray("added")::add);
@@ -131,7 +135,7 @@ public final class CryptoCommand {
     private static void demandNew(Path organisation) {
         if (Files.exists(organisation)) {
             throw new CommandFailure("there is an organisation in " + organisation
-                    + " already; give another --output, or --replace for new authorities in place of its own");
+                    + " already; give another --output, or --replace to replace its CAs");
         }
     }
 

@@ -23,10 +23,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Say why others do not see a peer, and which key of its core.yaml to change.",
-            "Run it on the peer's machine, with its files and its environment, best while the peer runs.",
-            "It calls the bootstrap peers as the peer would; Grapevine peers also try to reach the peer where it says"
-                    + " to be.",
+            "Diagnose why other peers do not see a peer, and name the core.yaml key to change.",
+            "Run it on the peer's machine, with the peer's files and environment, preferably while"
+                    + " the peer is running.",
+            "It calls the bootstrap peers as the peer would. Grapevine bootstrap peers also try to"
+                    + " reach the peer at its advertised addresses.",
             "The exit code is 1 if something is wrong."
         },
         mixinStandardHelpOptions = true)
@@ -34,7 +35,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The peer's core.yaml; without, the one in FABRIC_CFG_PATH or in the current folder.")
+            description = "The peer's core.yaml; by default the one in FABRIC_CFG_PATH or the current directory.")
     private @Nullable Path file;
 
     @Mixin
@@ -46,7 +47,7 @@ public final class DoctorCommand implements Callable<Integer> {
         try (NodeResources resources = NodeResources.create(1, 1)) {
             List<Finding> findings = new ArrayList<>(peer.findings());
             findings.addAll(output.during(
-                    () -> "calling the peer and its neighbours",
+                    () -> "calling the peer and its bootstrap peers",
                     () -> examine(peer.configuration().node(), resources)));
             output.print(
                     json(findings),

@@ -15,8 +15,7 @@ final class DoctorPage implements Page {
     private final NodeConfiguration configuration;
     private final NodeResources resources;
     private CompletableFuture<Void> examination = CompletableFuture.completedFuture(null);
-    private volatile Reply last =
-            Reply.json(202, "state", "the first examination has begun; ask again in some seconds");
+    private volatile Reply last = Reply.json(202, "state", "the first check has started; ask again in a few seconds");
 
     DoctorPage(NodeConfiguration configuration, NodeResources resources) {
         this.configuration = configuration;

@@ -58,8 +58,9 @@ record ExaminedPeer(PeerConfiguration configuration, List<String> ofCaller) {
                 ? List.of()
                 : List.of(Finding.note(
                         "this shell is set up for commands: " + String.join(", ", ofCaller)
-                                + " say who calls, not who the peer is, and are left out here",
+                                + " identify the caller instead of the peer, and are ignored here",
                         "",
-                        "Start peers in another shell: they would take these variables for their own."));
+                        "Start peers in another shell, because these variables would override their"
+                                + " configuration."));
     }
 }

@@ -65,8 +65,8 @@ record OperationsAnswers(String health, String metrics, String network) {
                     .forEach(collection ->
                             missing(channel.path("name").asText(), collection).ifPresent(findings::add));
         }
-        counted("gossip_rejected", "this peer has refused, since it was started: ", findings);
-        counted("gossip_comm_dropped", "this peer could not send, since it was started: ", findings);
+        counted("gossip_rejected", "rejected input since this peer started: ", findings);
+        counted("gossip_comm_dropped", "messages that could not be sent since this peer started: ", findings);
         return findings;
     }
 
@@ -88,11 +88,11 @@ record OperationsAnswers(String health, String metrics, String network) {
                         oldest);
         return minutes < MISSING_MINUTES
                 ? Optional.empty()
-                : Optional.of(
-                        Finding.wrong(
-                                what,
-                                "",
-                                "Bring up a member's peer that has the data. 'grapevine ledger missing' lists the sets, 'grapevine ledger reconcile' asks again now."));
+                : Optional.of(Finding.wrong(
+                        what,
+                        "",
+                        "Start a collection member's peer that has the data. 'grapevine ledger missing' lists"
+                                + " the write sets, and 'grapevine ledger reconcile' pulls them now."));
     }
 
     /** Leaves out harmless refusals, such as of the doctor's own calls: a peer refuses a caller that has the peer's identity. */
@@ -104,8 +104,8 @@ record OperationsAnswers(String health, String metrics, String network) {
                 .map((Matcher line) -> line.group(2) + " (" + line.group(3) + ")")
                 .toList();
         if (!reasons.isEmpty()) {
-            findings.add(
-                    Finding.note(what + String.join(", ", reasons), "", "Single ones happen; its log says whose."));
+            findings.add(Finding.note(
+                    what + String.join(", ", reasons), "", "A few are normal. The peer's log names the other side."));
         }
     }
 }

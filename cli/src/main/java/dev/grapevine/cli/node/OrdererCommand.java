@@ -23,10 +23,13 @@ import picocli.CommandLine.Option;
 /** Runs the development ordering service. */
 @Command(
         name = "orderer",
-        description = "Run the development ordering service: one node, for one machine, not for production.",
+        description = "Run the single-node development ordering service. It is not for production.",
         mixinStandardHelpOptions = true)
 public final class OrdererCommand {
-    @Command(name = "start", description = "Run it until it is told to end.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "start",
+            description = "Run the development orderer until it is stopped.",
+            mixinStandardHelpOptions = true)
     int start(
             @Option(
                             names = "--listen",
@@ -38,29 +41,34 @@ public final class OrdererCommand {
                             names = "--dir",
                             paramLabel = "DIR",
                             defaultValue = "orderer",
-                            description = "Where it keeps its chains (${DEFAULT-VALUE}).")
+                            description = "The data directory (${DEFAULT-VALUE}).")
                     Path directory,
-            @Option(names = "--msp-dir", paramLabel = "DIR", required = true, description = "Its MSP directory.")
+            @Option(
+                            names = "--msp-dir",
+                            paramLabel = "DIR",
+                            required = true,
+                            description = "The orderer's MSP directory.")
                     Path mspDirectory,
-            @Option(names = "--msp-id", paramLabel = "ID", required = true, description = "Its MSP ID.") String mspId,
+            @Option(names = "--msp-id", paramLabel = "ID", required = true, description = "The orderer's MSP ID.")
+                    String mspId,
             @Option(
                             names = "--tls-cert",
                             paramLabel = "FILE",
-                            description = "Its TLS certificate; without it nothing is encrypted.")
+                            description = "The orderer's TLS certificate; without it, TLS is off.")
                     @Nullable
                     Path tlsCertificate,
-            @Option(names = "--tls-key", paramLabel = "FILE", description = "Its TLS private key.") @Nullable
+            @Option(names = "--tls-key", paramLabel = "FILE", description = "The orderer's TLS private key.") @Nullable
                     Path tlsKey,
             @Option(
                             names = "--tls-client-ca",
                             paramLabel = "FILE",
-                            description = "Authorities of clients' TLS certificates, which clients must then present.")
+                            description = "The CAs of client TLS certificates. Setting this requires mutual TLS.")
                     @Nullable
                     Path clientRoots,
             @Option(
                             names = "--genesis",
                             paramLabel = "BLOCK",
-                            description = "Genesis blocks of channels to order for, besides those it has.")
+                            description = "Genesis blocks of channels to serve, in addition to the stored ones.")
                     @Nullable
                     List<Path> genesisBlocks) {
         NodeCommand.activate(new LogbackLevels());

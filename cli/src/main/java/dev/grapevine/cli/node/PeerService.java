@@ -109,11 +109,11 @@ final class PeerService implements AutoCloseable {
             return Reply.json(409, "error", found.rejection().detail());
         }
         if (hash().equals(taken)) {
-            return Reply.json(200, "state", "the peer runs with these certificates already");
+            return Reply.json(200, "state", "the peer already uses these certificates");
         }
         files = ByteString.EMPTY;
         wake();
-        return Reply.json(202, "state", "the peer starts again with new certificates");
+        return Reply.json(202, "state", "the peer is restarting with new certificates");
     }
 
     /**
@@ -134,11 +134,11 @@ final class PeerService implements AutoCloseable {
         Verdict<PeerOptions> renewed = load();
         if (!renewed.isAccepted()) {
             LOG.warn(
-                    "new certificates cannot be used: {}. The peer goes on with those it has",
+                    "Cannot use the new certificates: {}. The peer keeps its current ones",
                     renewed.rejection().detail());
             return;
         }
-        LOG.info("there are new certificates; the peer starts again with them");
+        LOG.info("Found new certificates; restarting the peer with them");
         stop();
         taken = now;
         peer = create(renewed.value());
@@ -153,7 +153,7 @@ final class PeerService implements AutoCloseable {
         try {
             return CertificateFiles.hash(configuration.node());
         } catch (UncheckedIOException e) {
-            LOG.debug("the certificates are looked at again later", e);
+            LOG.debug("Certificate check postponed", e);
             return files;
         }
     }
@@ -167,7 +167,7 @@ final class PeerService implements AutoCloseable {
                     .filter(certificate -> certificate.hasExpired(now))
                     .findFirst()
                     .map(expired -> Verdict.<PeerOptions>rejected(
-                            "expired", "that for " + expired.use() + " has expired at " + expired.notAfter()))
+                            "expired", "the " + expired.use() + " certificate expired at " + expired.notAfter()))
                     .orElseGet(() -> Verdict.accepted(renewed));
         } catch (IllegalArgumentException | UncheckedIOException e) {
             return Verdict.rejected("unusable", String.valueOf(e.getMessage()));

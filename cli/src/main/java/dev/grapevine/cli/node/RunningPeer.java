@@ -49,7 +49,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                         .forEach(peer -> findings.add(seenBy(peer, channel)));
             }
         } catch (CommandFailure e) {
-            findings.add(Finding.note("the peer does not tell of its channels: " + e.getMessage(), "", ""));
+            findings.add(Finding.note("the peer does not report its channels: " + e.getMessage(), "", ""));
         }
         return findings;
     }
@@ -95,7 +95,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                     .map(status -> seenBy(peer, channel, status.getSeesCaller()))
                     .orElseGet(() -> found(peer, channel, new DiscoveryClient(connection)));
         } catch (CommandFailure e) {
-            return note(channel, peer + " does not say whether it sees this peer: " + e.getMessage());
+            return note(channel, peer + " does not report whether it sees this peer: " + e.getMessage());
         }
     }
 
@@ -110,7 +110,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                             .anyMatch(member -> member.getIdentity().equals(identity.serialized())));
         } catch (CommandFailure e) {
             return Finding.note(
-                    "channel " + channel + ": " + peer + " does not say whom it sees: " + e.getMessage(),
+                    "channel " + channel + ": " + peer + " does not report which peers it sees: " + e.getMessage(),
                     "",
                     "Ask it as a client, with grapevine peers -c " + channel + " --peer " + peer + ".");
         }
@@ -122,8 +122,8 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                 : Finding.wrong(
                         peer + " does not see this peer in channel " + channel,
                         "",
-                        "Look again in a minute if this peer has just been started or joined; else look for its"
-                                + " name in the log of that peer.");
+                        "If this peer has just started or joined, check again in a minute. Otherwise search that"
+                                + " peer's log for this peer's name.");
     }
 
     private static Finding channel(String name, ChannelStatusResponse status) {
@@ -133,7 +133,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
         }
         if (status.hasCatchUp()) {
             long behind = status.getCatchUp().getTarget() - status.getHeight();
-            return Finding.note(height + ", " + behind + " blocks behind the others, and catches up", "", "");
+            return Finding.note(height + ", " + behind + " blocks behind the others, and is catching up", "", "");
         }
         if (status.getIsLeader()) {
             return Finding.good(height + "; this peer leads " + status.getMspId()

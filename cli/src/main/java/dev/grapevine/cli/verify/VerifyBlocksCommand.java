@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** Verifies blocks under one configuration of their channel. */
 @Command(
         name = "blocks",
-        description = "Verify blocks as a peer does before it stores them or passes them on.",
+        description = "Verify blocks as a peer does before it stores or forwards them.",
         mixinStandardHelpOptions = true)
 final class VerifyBlocksCommand implements Callable<Integer> {
     @Mixin
@@ -38,16 +38,16 @@ final class VerifyBlocksCommand implements Callable<Integer> {
             names = "--config",
             required = true,
             paramLabel = "CONFIG_BLOCK",
-            description = "The configuration block that was in force when the blocks were made.")
+            description = "The configuration block that was current when the blocks were created.")
     private Path config = Path.of("");
 
-    @Option(names = "--channel", required = true, paramLabel = "NAME", description = "The channel they should be of.")
+    @Option(names = "--channel", required = true, paramLabel = "NAME", description = "The expected channel.")
     private String channel = "";
 
     @Option(
             names = "--number",
             paramLabel = "N",
-            description = "The number they should have; without it each block's own number is taken.")
+            description = "The expected block number; by default each block's own number.")
     private @Nullable String number;
 
     @Parameters(arity = "1..*", paramLabel = "FILE", description = "Serialised blocks.")
@@ -56,7 +56,7 @@ final class VerifyBlocksCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!ChannelId.isLegal(channel)) {
-            throw new WrongUsage("'" + channel + "' cannot be the name of a channel");
+            throw new WrongUsage("'" + channel + "' is not a valid channel name");
         }
         Optional<Long> claimed = Optional.ofNullable(number).map(this::parse);
         ChannelId id = new ChannelId(channel);
@@ -99,7 +99,7 @@ final class VerifyBlocksCommand implements Callable<Integer> {
         if (verdict instanceof BlockVerdict.Premature premature) {
             return Optional.of(new Rejection(
                     "premature",
-                    "not signed under this configuration; the block itself claims that of block "
+                    "not signed under this configuration; the block names the configuration in block "
                             + Long.toUnsignedString(premature.lastConfig())));
         }
         return Optional.empty();

@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Say whether a node would accept a block, an identity, a message or a set of signatures.",
-            "One line of JSON each; exit code 0 if all are accepted, 1 otherwise."
+            "Check whether a peer would accept a block, an identity, a message or a set of" + " signatures.",
+            "Each input gets one line of JSON. The exit code is 0 if all are accepted, and 1" + " otherwise."
         },
         mixinStandardHelpOptions = true,
         subcommands = {
@@ -39,9 +39,8 @@ public final class VerifyCommand {
     @Command(
             name = "message",
             description = {
-                "Check the signatures of gossip envelopes under one identity, that of the secret envelope too if there"
-                        + " is one.",
-                "Whether the identity is to be trusted is not asked; see 'verify identity'."
+                "Check that one identity signed the given gossip envelopes, including any secret" + " envelopes.",
+                "This does not check whether the identity is trusted; see 'verify identity'."
             },
             mixinStandardHelpOptions = true)
     int message(
@@ -50,7 +49,7 @@ public final class VerifyCommand {
                             names = "--identity",
                             required = true,
                             paramLabel = "FILE",
-                            description = "Who should have signed: a serialised msp.SerializedIdentity.")
+                            description = "The expected signer, as a serialised msp.SerializedIdentity.")
                     Path identity,
             @Parameters(arity = "1..*", paramLabel = "FILE", description = "Serialised gossip envelopes.")
                     List<Path> files) {
@@ -66,14 +65,14 @@ public final class VerifyCommand {
         return message.verify(verifier(identity))
                 ? Optional.empty()
                 : Optional.of(new Rejection(
-                        "bad-signature", "the signature over the payload or over the secret is not of this identity"));
+                        "bad-signature", "the signature over the payload or the secret was not made by this identity"));
     }
 
     private static SignedGossipMessage parse(Path file) {
         try {
             return SignedGossipMessage.parse(Input.read(file));
         } catch (MalformedMessageException e) {
-            throw new CommandFailure(file + " is no gossip message", e);
+            throw new CommandFailure(file + " is not a gossip message", e);
         }
     }
 

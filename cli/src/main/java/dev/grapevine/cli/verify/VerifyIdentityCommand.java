@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "identity",
         description = {
-            "Say whether an MSP recognises an identity and which roles it has there.",
-            "An expired identity can be ok: Fabric's MSP does not look at the clock, its gossip does."
+            "Check whether an MSP accepts an identity, and show the identity's roles.",
+            "An expired identity can be ok, because Fabric checks expiry in gossip and not in the" + " MSP."
         },
         mixinStandardHelpOptions = true)
 final class VerifyIdentityCommand implements Callable<Integer> {
@@ -45,15 +45,15 @@ final class VerifyIdentityCommand implements Callable<Integer> {
             description = "The MSP: its directory, or a serialised msp.MSPConfig.")
     private Path msp = Path.of("");
 
-    @Option(names = "--msp-id", required = true, paramLabel = "ID", description = "The MSP's identifier.")
+    @Option(names = "--msp-id", required = true, paramLabel = "ID", description = "The MSP ID.")
     private String mspId = "";
 
     @Option(
             names = "--msp-version",
             paramLabel = "VERSION",
             defaultValue = "V1_4_3",
-            description = "The rules to judge by: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}, those of channel"
-                    + " capability V2_0; V3_0 adds Ed25519 keys).")
+            description = "The MSP version: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}, as with channel capability"
+                    + " V2_0; V3_0 adds Ed25519 keys).")
     private MspVersion version = MspVersion.V1_4_3;
 
     @Parameters(paramLabel = "FILE", description = "The identity: a serialised msp.SerializedIdentity.")
@@ -93,7 +93,7 @@ final class VerifyIdentityCommand implements Callable<Integer> {
         return Msp.of(Input.parse(msp, MSPConfig.parser(), "msp.MSPConfig"), version, provider)
                 .then(found -> found.id().equals(id)
                         ? Verdict.accepted(found)
-                        : Verdict.rejected("other-organisation", "the MSP is that of " + found.id() + ", not " + id));
+                        : Verdict.rejected("other-organisation", "the MSP's ID is " + found.id() + ", not " + id));
     }
 
     /** Also of an identity that the MSP refuses, as far as its certificate can be read. */

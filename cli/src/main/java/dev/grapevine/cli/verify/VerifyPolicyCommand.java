@@ -33,9 +33,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "policy",
         description = {
-            "Say whether a set of signatures satisfies a policy: one in a file of its own, one in a file with a"
-                    + " configuration group, or one of the channel itself.",
-            "The identities are judged by the MSPs of the configuration block."
+            "Check whether a set of signatures satisfies a policy. The policy comes from its own"
+                    + " file, from a configuration group file, or from the channel configuration.",
+            "The identities are validated by the MSPs in the configuration block."
         },
         mixinStandardHelpOptions = true)
 final class VerifyPolicyCommand implements Callable<Integer> {
@@ -49,7 +49,7 @@ final class VerifyPolicyCommand implements Callable<Integer> {
             names = "--config",
             required = true,
             paramLabel = "CONFIG_BLOCK",
-            description = "The configuration block whose MSPs tell who is who.")
+            description = "The configuration block that defines the MSPs.")
     private Path config = Path.of("");
 
     @ArgGroup(multiplicity = "1")
@@ -59,9 +59,9 @@ final class VerifyPolicyCommand implements Callable<Integer> {
             names = "--signatures",
             required = true,
             paramLabel = "FILE",
-            description =
-                    "JSON: an array of {identity_file, data, signature}, or an object with one called signature_set;"
-                            + " data and signature in hex, identity files relative to this file.")
+            description = "A JSON array of {identity_file, data, signature}, or an object with such an array in"
+                    + " signature_set. Data and signature are hexadecimal, and identity files are relative to"
+                    + " this file.")
     private Path signatures = Path.of("");
 
     /** The policy: a file, or a name in a group. */
@@ -78,8 +78,8 @@ final class VerifyPolicyCommand implements Callable<Integer> {
         @Option(
                 names = "--group",
                 paramLabel = "FILE",
-                description = "A serialised common.ConfigGroup, taken for the channel's; without it --name is looked up"
-                        + " in the configuration block.")
+                description = "A serialised common.ConfigGroup to use as the channel group; without it, --name is"
+                        + " looked up in the configuration block.")
         private @Nullable Path group;
 
         @Option(

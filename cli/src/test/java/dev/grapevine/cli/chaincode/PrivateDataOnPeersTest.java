@@ -208,7 +208,7 @@ class PrivateDataOnPeersTest {
         restart(member, new PrivateDataConfig(false, 20_000));
         invoke("hide", "b");
 
-        assertThatThrownBy(() -> deliver(member, member, 1).join()).hasMessageContaining("switched off");
+        assertThatThrownBy(() -> deliver(member, member, 1).join()).hasMessageContaining("private data is disabled");
         assertThat(run(1, member, "ledger", "missing").err()).contains("peer.gossip.pvtData.enabled");
         assertThat(get(1, member, "b").err()).contains(NOT_AVAILABLE);
 

@@ -121,7 +121,7 @@ class NodeCommandsTest {
         CommandRun run = run("channel", "join", "-b", file.toString());
 
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.err()).contains(file + " is not a whole block", "channel fetch");
+        assertThat(run.err()).contains(file + " is not a complete block", "channel fetch");
         assertThat(node.calls).isEmpty();
     }
 
@@ -201,7 +201,7 @@ class NodeCommandsTest {
         node.denyingDiscovery = true;
 
         assertThat(run("peers", "-c", "harbour").err()).contains("the node is not in channel harbour");
-        assertThat(run("peers", "-c", "lab").err()).contains("only who may write to channel lab");
+        assertThat(run("peers", "-c", "lab").err()).contains("members of channel lab only to its writers");
     }
 
     @Test
@@ -233,7 +233,7 @@ class NodeCommandsTest {
 
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(run.out()).contains("peer1:7051").doesNotContain("LEADER");
-        assertThat(run.err()).contains("Who leads is not shown", "readers of lab", "not-a-reader");
+        assertThat(run.err()).contains("The leader is not shown", "readers of lab", "not-a-reader");
     }
 
     @Test

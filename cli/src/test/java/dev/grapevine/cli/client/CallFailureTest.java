@@ -22,7 +22,7 @@ class CallFailureTest {
             value = {
                 "finishConnect(..) failed with error(-111): Connection refused: /127.0.0.2:17051 | --peer",
                 "not an SSL/TLS record: 485454502f312e | leave out --tls-ca",
-                "unable to find valid certification path to requested target | no authority in ca.crt",
+                "unable to find valid certification path to requested target | not issued by a CA in" + " ca.crt",
                 "Received fatal alert: certificate_unknown | does not accept the TLS certificate in client.crt",
                 "Received fatal alert: certificate_required | does not accept the TLS certificate in client.crt",
                 "the certificate is not for peer0 but for peer1, localhost | for peer1, localhost; give one of these"

@@ -29,7 +29,11 @@ class ClusterInitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"web1=10.0.0.1:7946, without a port", "web1=, cannot be in a certificate", "=10.0.0.1, is no name"})
+    @CsvSource({
+        "web1=10.0.0.1:7946, without a port",
+        "web1=, cannot be in a certificate",
+        "=10.0.0.1, is not a valid host or domain name"
+    })
     void anAddressThatNoCertificateCanHaveIsRefused(String member, String reason) {
         CommandRun run = init(member, "web2");
 

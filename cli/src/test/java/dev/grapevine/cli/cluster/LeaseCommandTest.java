@@ -133,7 +133,7 @@ class LeaseCommandTest {
         assertThat(held).isNotDone();
         Files.createFile(work.resolve("done"));
         assertThat(held.join().exitCode()).isEqualTo(10);
-        assertThat(held.join().err()).contains("until what it has started has, too");
+        assertThat(held.join().err()).contains("until the processes that it started exit too");
         assertThat(vote(second, "take").out()).startsWith("web2 has it");
     }
 

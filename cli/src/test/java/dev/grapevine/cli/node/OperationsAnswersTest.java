@@ -24,8 +24,10 @@ class OperationsAnswersTest {
                 .extracting(Finding::level, Finding::what)
                 .containsExactly(
                         tuple(Finding.Level.WRONG, "channel lab halted"),
-                        tuple(Finding.Level.NOTE, "this peer has refused, since it was started: expired-identity (12)"),
-                        tuple(Finding.Level.NOTE, "this peer could not send, since it was started: unreachable (3)"));
+                        tuple(Finding.Level.NOTE, "rejected input since this peer started: expired-identity (12)"),
+                        tuple(
+                                Finding.Level.NOTE,
+                                "messages that could not be sent since this peer started: unreachable (3)"));
     }
 
     @Test

@@ -119,7 +119,7 @@ class PeerServiceTest {
 
     @Test
     void saysWhatItThinksOfTheCertificatesAndTakesThemAtOnce() throws IOException, InterruptedException {
-        assertThat(look()).startsWith("200").contains("runs with these certificates already");
+        assertThat(look()).startsWith("200").contains("already uses these certificates");
         IssuedCertificate renewed = issue(Validity.startingNow(Instant.now()));
         write(certificate(), renewed.pem());
         service.renew();

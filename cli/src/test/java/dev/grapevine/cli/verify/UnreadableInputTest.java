@@ -61,7 +61,7 @@ class UnreadableInputTest {
                 .allSatisfy(line -> assertThat(
                                 new ObjectMapper().readTree(line).get("ok").asBoolean())
                         .isFalse());
-        assertThat(lines.get(0)).contains("is no gossip message");
+        assertThat(lines.get(0)).contains("is not a gossip message");
         assertThat(lines.get(1)).contains("there is no file");
         assertThat(lines.get(2)).contains("carries no signature");
     }

@@ -153,7 +153,7 @@ final class InboundCall {
         connections.rareClients().set(connection.host(), true);
         connections.refuse(
                 connection,
-                new Rejection(Transport.WITHHELD_CERTIFICATE, "its certificate was not shown; it may try again"));
+                new Rejection(Transport.WITHHELD_CERTIFICATE, "its TLS certificate was not presented; it may retry"));
     }
 
     /** We have done our part; the call lasts until the client has taken the answer. */

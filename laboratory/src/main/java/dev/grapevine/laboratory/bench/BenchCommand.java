@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
         name = "bench",
         description = {
             Laboratory.BENCH,
-            "Without a scenario it says what each one does. What the figures mean: docs/performance.md. A run takes"
-                    + " one to three minutes."
+            "Without a scenario, it lists the scenarios. A run takes one to three minutes."
+                    + " docs/performance.md explains the results."
         },
         subcommands = {ValidateCommand.class, ChannelsCommand.class, HistoryCommand.class},
         mixinStandardHelpOptions = true)
@@ -47,32 +47,30 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--peers",
             paramLabel = "N",
             defaultValue = "4",
-            description = "How many peers (${DEFAULT-VALUE}; 2 to " + MAX_PEERS + ").")
+            description = "Number of peers (${DEFAULT-VALUE}; 2 to " + MAX_PEERS + ").")
     private int peers;
 
     @Option(
             names = "--rate",
             paramLabel = "R",
             defaultValue = "400",
-            description = "Blocks a second of throughput-open (${DEFAULT-VALUE}).")
+            description = "Blocks per second in throughput-open (${DEFAULT-VALUE}).")
     private double rate;
 
     @Option(
             names = "--entries",
             paramLabel = "R",
             defaultValue = "0",
-            description = "Entries of 300 bytes a second that the peers share while blocks spread at a steady rate"
-                    + " (${DEFAULT-VALUE}).")
+            description = "Shared data entries of 300 bytes to write per second while blocks are disseminated at a"
+                    + " steady rate (${DEFAULT-VALUE}).")
     private double entries;
 
     @Option(
             names = "--plain",
-            description = "Without Grapevine's extensions: peers do among each other what Fabric's do.")
+            description = "Disable Grapevine's extensions, so that the peers use only Fabric's protocol.")
     private boolean plain;
 
-    @Option(
-            names = "--durable",
-            description = "Each peer writes its chain to disk and waits for it; without, ledgers are in memory.")
+    @Option(names = "--durable", description = "Sync each peer's ledger to disk. By default ledgers are in memory.")
     private boolean durable;
 
     /** The names of all scenarios. */
@@ -87,7 +85,7 @@ public final class BenchCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Benchmark chosen = Benchmark.labelled(scenario)
                 .orElseThrow(
-                        () -> new WrongUsage("no scenario is called '" + scenario + "'; there are\n" + scenarios()));
+                        () -> new WrongUsage("unknown scenario '" + scenario + "'; the scenarios are\n" + scenarios()));
         if (peers < 2 || peers > MAX_PEERS || rate <= 0) {
             throw new WrongUsage("--peers must be 2 to " + MAX_PEERS + ", and --rate more than 0");
         }

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "channels",
         description = {
-            "Measure what many channels cost a peer of its own process: empty, while all of them take blocks at once"
-                    + " from an ordering node on this machine, and at a restart.",
+            "Measure a peer process with many channels: while they are empty, while they all receive"
+                    + " blocks from a local orderer, and at a restart.",
             "It needs Linux."
         },
         mixinStandardHelpOptions = true)
@@ -45,21 +45,21 @@ final class ChannelsCommand implements Callable<Integer> {
             names = "--channels",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How many channels (${DEFAULT-VALUE}).")
+            description = "Number of channels (${DEFAULT-VALUE}).")
     private int count;
 
     @Option(
             names = "--blocks",
             paramLabel = "N",
             defaultValue = "14",
-            description = "Blocks of 2 MB in each channel (${DEFAULT-VALUE}). The disk needs room for them four times.")
+            description = "Blocks of 2 MB in each channel (${DEFAULT-VALUE}). The disk needs space for four copies.")
     private int blocks;
 
     @Option(
             names = "--private",
             paramLabel = "MIB",
-            description = "In place of these blocks, have the peer endorse and commit one transaction in each channel"
-                    + " that writes so many MiB of private data. A Go peer needs Fabric's ccaas builder for it.")
+            description = "Instead of those blocks, endorse and commit one transaction per channel that writes"
+                    + " this many MiB of private data. A Go peer needs Fabric's ccaas builder for this.")
     private int privateMebibytes;
 
     @Mixin
@@ -82,7 +82,7 @@ final class ChannelsCommand implements Callable<Integer> {
                         ? ValidChains.Load.NONE
                         : new ValidChains.Load(blocks, BLOCK_TRANSACTIONS, 1, VALUE_BYTES);
                 int port = Ports.free();
-                output.during(() -> "making the chains", () -> chains.make(port, count, load));
+                output.during(() -> "generating the chains", () -> chains.make(port, count, load));
             }
             try (MeasuredPeer peer = new MeasuredPeer(chains, program.command(data.path()), data.path())) {
                 JsonNode figures = Json.of(measure(chains, peer, data.path()));

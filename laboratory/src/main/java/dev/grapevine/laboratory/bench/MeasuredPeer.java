@@ -84,7 +84,8 @@ final class MeasuredPeer implements AutoCloseable {
                 return;
             } catch (CommandFailure e) {
                 if (!process.isAlive() || System.nanoTime() > end) {
-                    throw new CommandFailure("the peer does not join the channel; it said:\n" + process.lastWords(), e);
+                    throw new CommandFailure(
+                            "the peer did not join the channel; its log says:\n" + process.lastWords(), e);
                 }
                 pause(1);
             }
@@ -106,7 +107,7 @@ final class MeasuredPeer implements AutoCloseable {
                     .getMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE);
             if (!codes.equals(ByteString.copyFrom(new byte[codes.size()]))) {
                 throw new CommandFailure(
-                        "the peer has not found the last transactions valid, so its figures mean nothing");
+                        "the peer found the last transactions invalid, so the results are meaningless");
             }
         }
     }
@@ -114,7 +115,7 @@ final class MeasuredPeer implements AutoCloseable {
     /** The blocks that the peer has committed in all its channels; 0 if it does not answer. */
     long blocks() {
         if (!process.isAlive()) {
-            throw new CommandFailure("the peer has ended; it said:\n" + process.lastWords());
+            throw new CommandFailure("the peer has exited; its log says:\n" + process.lastWords());
         }
         return PeerStatus.blocksOfAllChannels(operations);
     }

@@ -17,23 +17,22 @@ final class MeasuredProgram {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where to keep the chain and its keys. If there is one, it is used as it is, to measure"
-                    + " another peer with. Without, a temporary folder that is removed.")
+            description = "The directory for the chain and its keys; by default a temporary one. An existing chain"
+                    + " is reused, so that another peer can be measured with it.")
     private @Nullable Path directory;
 
     @Option(
             names = "--peer",
             paramLabel = "PROGRAM",
-            description =
-                    "Measure this program, a Go peer for example: it is started with the arguments 'node start' and"
-                            + " Fabric's variables, and finds its core.yaml in FABRIC_CFG_PATH. Without, this very"
-                            + " command.")
+            description = "Measure this binary, such as a Go peer, instead of Grapevine. It is started with the"
+                    + " arguments 'node start' and Fabric's variables, and finds its core.yaml in"
+                    + " FABRIC_CFG_PATH.")
     private @Nullable String program;
 
     /** @param endorsed whether the peer endorses the transactions itself */
     WorkFolder folder(boolean endorsed) {
         if (endorsed && directory != null) {
-            throw new WrongUsage("a chain that the peer endorses is of no use to another peer; leave --dir out");
+            throw new WrongUsage("a chain that the peer endorses cannot be reused for another peer; omit --dir");
         }
         return WorkFolder.of(directory);
     }

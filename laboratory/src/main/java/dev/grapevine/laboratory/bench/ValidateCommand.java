@@ -21,8 +21,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "validate",
         description = {
-            "Measure how fast a peer of its own process validates and commits a chain that it reads from an ordering"
-                    + " node on this machine.",
+            "Measure how fast a peer process validates and commits a chain that it pulls from a" + " local orderer.",
             "All transactions are valid. Each reads a key, writes some, and is endorsed by two organisations."
         },
         mixinStandardHelpOptions = true)
@@ -41,9 +40,8 @@ final class ValidateCommand implements Callable<Integer> {
     @Option(
             names = "--transactions",
             paramLabel = "N",
-            description =
-                    "How many transactions, rounded up to blocks of " + ValidationSpeed.BLOCK_TRANSACTIONS
-                            + " (200000; 16000 if the peer endorses them, and at most 60000). Each takes 5 KB of the disk, twice.")
+            description = "Number of transactions, rounded up to blocks of " + ValidationSpeed.BLOCK_TRANSACTIONS
+                    + " (200000; with endorsement 16000, and at most 60000). Each needs 10 KB of disk space.")
     private @Nullable Integer transactions;
 
     @Option(
@@ -55,14 +53,13 @@ final class ValidateCommand implements Callable<Integer> {
 
     @Option(
             names = "--endorse",
-            description =
-                    "Have the peer endorse the transactions first, with a chaincode as a service, and measure that"
-                            + " too. A Go peer needs Fabric's ccaas builder for it.")
+            description = "Also measure endorsement: the peer first endorses the transactions, using chaincode as"
+                    + " a service. A Go peer needs Fabric's ccaas builder for this.")
     private boolean endorse;
 
     @Option(
             names = "--private",
-            description = "As --endorse, and each transaction also writes a value of 200 bytes to a collection.")
+            description = "Like --endorse, but each transaction also writes a value of 200 bytes to a collection.")
     private boolean privately;
 
     @Mixin
@@ -87,7 +84,7 @@ final class ValidateCommand implements Callable<Integer> {
                         ? ValidChains.Load.NONE
                         : new ValidChains.Load(blocks, ValidationSpeed.BLOCK_TRANSACTIONS, writes, VALUE_BYTES);
                 int port = Ports.free();
-                output.during(() -> "making the chain", () -> chain.make(port, 1, load));
+                output.during(() -> "generating the chain", () -> chain.make(port, 1, load));
             }
             JsonNode figures =
                     Json.of(byPeer ? endorseAndMeasure(chain, data.path(), blocks) : measure(chain, data.path()));

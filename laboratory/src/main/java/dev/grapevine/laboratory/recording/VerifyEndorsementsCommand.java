@@ -27,7 +27,8 @@ import picocli.CommandLine.Spec;
         name = "endorsements",
         description = {
             Laboratory.ENDORSEMENTS,
-            "One line for each proposal with the first difference, if there is one; exit code 1 if there are any."
+            "It prints one line per proposal, with the first difference if there is one. The exit"
+                    + " code is 1 if any proposal differs."
         },
         mixinStandardHelpOptions = true)
 public final class VerifyEndorsementsCommand implements Callable<Integer> {
@@ -52,13 +53,13 @@ public final class VerifyEndorsementsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "RECORDING", description = "A folder with cases.zip and the blocks of its channels.")
+    @Parameters(paramLabel = "RECORDING", description = "A directory with cases.zip and the blocks of its channels.")
     private Path folder = Path.of("");
 
     @Option(
             names = "--release",
             paramLabel = "v3.1.5|v2.5.16",
-            description = "Only what the peer of this release answered; without it both.")
+            description = "Compare only with the recording of this release; by default with both.")
     private @Nullable Release release;
 
     @Option(names = "--json", description = "Print a line of JSON for each proposal: n, ok, difference.")

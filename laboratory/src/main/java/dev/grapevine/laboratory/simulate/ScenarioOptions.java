@@ -15,7 +15,11 @@ public final class ScenarioOptions {
     private static final int MOST_PEERS = 100_000;
     private static final String FABRIC = "fabric";
 
-    @Option(names = "--peers", paramLabel = "N", defaultValue = "100", description = "How many peers (100; from 2).")
+    @Option(
+            names = "--peers",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Number of peers (100; at least 2).")
     private int peers;
 
     @Option(
@@ -26,23 +30,19 @@ public final class ScenarioOptions {
             description = "A scenario file, or one of ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
     private String scenario = "";
 
-    @Option(
-            names = "--seed",
-            paramLabel = "S",
-            defaultValue = "1",
-            description = "Decides everything left to chance (1).")
+    @Option(names = "--seed", paramLabel = "S", defaultValue = "1", description = "The random seed (1).")
     private long seed;
 
     @Option(
             names = "--duration",
             paramLabel = "T",
-            description = "How long blocks are ordered, such as 90s or 10m; without, as the scenario says.")
+            description = "How long blocks are ordered, such as 90s or 10m; by default the scenario's duration.")
     private @Nullable String duration;
 
     @Option(
             names = "--baseline",
             paramLabel = FABRIC,
-            description = "Make every peer a plain Fabric peer: the same classes without Grapevine's extensions.")
+            description = "Model every peer as a Go peer, by disabling Grapevine's extensions.")
     private @Nullable String baseline;
 
     private static final class Names implements Iterable<String> {

@@ -27,7 +27,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--report",
             paramLabel = "DIR",
-            description = "Write a page with plots into this folder; its name goes to stderr.")
+            description = "Write an HTML report with plots into this directory, and print its name on stderr.")
     private @Nullable Path report;
 
     @Override
@@ -48,7 +48,8 @@ public final class SimulateCommand implements Callable<Integer> {
             return output.during(simulation::progress, simulation::run);
         } catch (AssertionError violation) {
             throw new CommandFailure(
-                    options.subject() + " --seed " + options.seed() + " breaks a rule (" + simulation.progress() + ")",
+                    options.subject() + " --seed " + options.seed() + " violates an invariant (" + simulation.progress()
+                            + ")",
                     violation);
         }
     }

@@ -60,11 +60,11 @@ record Summary(Outcome outcome, Duration real) {
                 outcome.scenario(),
                 outcome.peers(),
                 outcome.seed(),
-                outcome.baseline() ? ", all plain Fabric peers" : "");
+                outcome.baseline() ? ", all modelled Go peers" : "");
         line(
                 text,
                 "time",
-                "%.1f s simulated in %.1f s; all knew each other after %.1f s",
+                "%.1f s simulated in %.1f s; membership was complete after %.1f s",
                 seconds(outcome.simulated()),
                 seconds(real),
                 seconds(outcome.joined()));
@@ -80,7 +80,7 @@ record Summary(Outcome outcome, Duration real) {
         line(text, "each peer sends", "%s; idle %s", rate(outcome.loaded()), rate(outcome.idle()));
         line(text, "fairness", "the busiest peer sends %.2f times the mean", outcome.fairness());
         if (outcome.detection().n() > 0) {
-            line(text, "taken for dead", "%s", times(outcome.detection()));
+            line(text, "declared dead", "%s", times(outcome.detection()));
         }
         line(text, "false alarms", "%d, about %d peers", outcome.falseAlarms(), outcome.doubted());
         if (outcome.recovery().n() > 0) {

@@ -28,13 +28,13 @@ public final class SweepCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "How many seeds (1000), from --seed on.")
+            description = "Number of seeds, starting at --seed (1000).")
     private int seeds;
 
     @Option(
             names = "--resume",
             paramLabel = "FILE",
-            description = "Remember in this file what each seed came to, and go on where it ends.")
+            description = "Record each seed's result in this file, and resume after the last recorded seed.")
     private @Nullable Path file;
 
     private volatile String progress = "nothing has happened yet";

@@ -36,7 +36,7 @@ final class SweepRecord {
             } else if (lines.get(0).equals(subject)) {
                 lines.subList(1, lines.size()).forEach(this::remember);
             } else {
-                throw new CommandFailure(file + " remembers a sweep of '" + lines.get(0) + "', not of '" + subject
+                throw new CommandFailure(file + " records a sweep of '" + lines.get(0) + "', not of '" + subject
                         + "'; name another file, or remove it");
             }
         } catch (IOException e) {

@@ -47,7 +47,7 @@ class BenchCommandTest {
         CommandRun run = CommandRun.of("bench", "validate", "--endorse", "--dir", "chain");
 
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err()).contains("leave --dir out");
+        assertThat(run.err()).contains("omit --dir");
     }
 
     @Test

@@ -133,6 +133,6 @@ class SimulateCommandTest {
         CommandRun run = run("sweep", "--seeds", "1", "--resume", record.toString());
 
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.err()).contains("remembers a sweep of '--scenario lan --peers 9'");
+        assertThat(run.err()).contains("records a sweep of '--scenario lan --peers 9'");
     }
 }

@@ -59,8 +59,8 @@ public record CommittedBlock(
 
     private static boolean hasTakenEffect(CommittedTransaction transaction) {
         if (transaction.code() == TxValidationCode.NOT_VALIDATED) {
-            throw new IllegalStateException("nobody can tell whether transaction " + transaction.place()
-                    + " is valid: this peer does not validate the channel, and its log says why");
+            throw new IllegalStateException("the validity of transaction " + transaction.place()
+                    + " is unknown: this peer does not validate the channel, and its log says why");
         }
         return transaction.isValid();
     }

@@ -40,7 +40,7 @@ final class PrivateRead implements PrivateDataListener {
     static ChannelPrivateData of(RocksLedger ledger, Space collection) {
         ChannelState unused = ledger.currentState();
         ChannelPrivateData data =
-                ledger.privateData().orElseThrow(() -> new IllegalStateException("this ledger keeps no private data"));
+                ledger.privateData().orElseThrow(() -> new IllegalStateException("this ledger stores no private data"));
         if (!data.exists(collection)) {
             throw new IllegalStateException(
                     "chaincode '" + collection.namespace().toStringUtf8() + "' has no collection '"

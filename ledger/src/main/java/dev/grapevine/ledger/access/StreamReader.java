@@ -65,7 +65,7 @@ final class StreamReader<T> implements Flow.Subscription {
             try {
                 stream.executor().execute(this::run);
             } catch (RejectedExecutionException e) {
-                log.warn("a stream ends, for its executor refuses work");
+                log.warn("Closing a ledger stream, because its executor rejects tasks");
                 cancel();
             }
         }
@@ -77,7 +77,7 @@ final class StreamReader<T> implements Flow.Subscription {
             try {
                 advance();
             } catch (RuntimeException e) {
-                log.error("a stream ends, for its subscriber failed", e);
+                log.error("Closing a ledger stream, because its subscriber threw an exception", e);
                 cancel();
             }
             seen = wakeUps.addAndGet(-seen);
@@ -121,8 +121,8 @@ final class StreamReader<T> implements Flow.Subscription {
         try {
             ByteString stored = ledger.chain()
                     .block(number)
-                    .orElseThrow(() -> new IllegalStateException(
-                            "block " + number + " of " + ledger.channel() + " is not here: the chain begins later"));
+                    .orElseThrow(() -> new IllegalStateException("block " + number + " of " + ledger.channel()
+                            + " is not available: this ledger starts at a later block"));
             elements.addAll(stream.content().of(CommittedBlock.of(Block.parseFrom(stored)), (int) next.transaction()));
             next = Height.ofBlock(number + 1);
             return true;

@@ -56,10 +56,9 @@ public final class BlockStore extends ChannelDatabase {
         recover(upgraded);
         if (noted > height) {
             throw damaged(
-                    "the last " + (noted - height) + " of its " + noted + " blocks are gone, though the disk had"
-                            + " confirmed them: a log there is damaged,"
-                            + " cut or removed, or the disk does not keep"
-                            + " what it confirms",
+                    "the last " + (noted - height) + " of its " + noted
+                            + " blocks are lost, although they were synced: the WAL was damaged, truncated or deleted,"
+                            + " or the disk lost synced writes",
                     null);
         }
     }

@@ -46,7 +46,7 @@ public final class Chain {
     public void recover() {
         Tip found = recover(store);
         if (found.height() < tip.height()) {
-            throw store.damaged("its last " + (tip.height() - found.height()) + " blocks are gone", null);
+            throw store.damaged("its last " + (tip.height() - found.height()) + " blocks are lost", null);
         }
         tip = found;
     }

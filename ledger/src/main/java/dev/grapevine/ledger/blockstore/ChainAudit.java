@@ -36,7 +36,7 @@ final class ChainAudit {
         if (first == base.height()) {
             require(
                     store.lastConfig() == Math.max(lastConfig, 0),
-                    "the last configuration block is " + lastConfig + ", noted is " + store.lastConfig());
+                    "the last configuration block is " + lastConfig + ", but the ledger records " + store.lastConfig());
         }
         return new AuditReport(height - first, transactions, bytes);
     }
@@ -52,11 +52,11 @@ final class ChainAudit {
         String name = "block " + number;
         require(
                 block.getHeader().getNumber() == number,
-                name + " says it is " + block.getHeader().getNumber());
+                name + " has the header number " + block.getHeader().getNumber());
         require(block.getHeader().getPreviousHash().equals(previous), name + " does not follow the block before it");
         require(
                 block.getHeader().getDataHash().equals(BlockHash.ofData(block)),
-                "the data of " + name + " are not what its header says");
+                "the data of " + name + " does not match the hash in its header");
         ByteString hash = BlockHash.ofHeader(block.getHeader());
         require(store.numberOf(hash).equals(Optional.of(number)), "the hash of " + name + " is not indexed");
         for (int index = 0; index < block.getData().getDataCount(); index++) {

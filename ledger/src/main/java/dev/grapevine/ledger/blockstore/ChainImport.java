@@ -38,7 +38,7 @@ public final class ChainImport implements AutoCloseable {
         BlockHeader header = block.getHeader();
         if (header.getNumber() != height() || !header.getPreviousHash().equals(lastHash)) {
             throw new IOException(
-                    "block " + header.getNumber() + " does not continue the " + height() + " blocks that are here");
+                    "block " + header.getNumber() + " does not continue the " + height() + " stored blocks");
         }
         if (!header.getDataHash().equals(BlockHash.ofData(block))) {
             throw new IOException(

@@ -36,8 +36,8 @@ final class ClaimComparison {
         differing.increment();
         if (found++ % NAMED == 0) {
             LOG.warn(
-                    "channel {}: the peer that gave us block {} says otherwise of it than we have found: {}. Compare commit"
-                            + " hashes with other organisations to see who is right",
+                    "Validation results differ from the sender's: channel={} block={} differences={}."
+                            + " Compare commit hashes with other organisations to see which peer is right",
                     channel,
                     Long.toUnsignedString(own.number()),
                     differences);

@@ -229,7 +229,7 @@ final class Committer implements AutoCloseable {
         }
         if (!block.previousHash().equals(written.hash())) {
             throw new IllegalArgumentException(
-                    block + " does not follow the block before it: its previous hash is another");
+                    block + " does not follow the block before it: its previous hash differs");
         }
         writer.write(append);
         bytes.add(block.bytes().size());

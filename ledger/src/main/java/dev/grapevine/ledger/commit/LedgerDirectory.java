@@ -98,7 +98,7 @@ public final class LedgerDirectory implements AutoCloseable {
     public void create(ChannelId channel, ByteString genesis) throws IOException {
         Block block = firstBlock(channel, genesis);
         create(channel, store -> store.write(block));
-        LOG.info("created the ledger of channel {}", channel);
+        LOG.info("Created ledger: channel={}", channel);
     }
 
     /**
@@ -117,7 +117,7 @@ public final class LedgerDirectory implements AutoCloseable {
             ChannelStores stores = ChannelStores.open(channel, store, validation, Meters.NONE, Instant::now);
             SnapshotLoader.load(snapshot, stores.state(), validation.provider());
         });
-        LOG.info("created the ledger of channel {} with a snapshot after block {}", channel, last.number());
+        LOG.info("Created ledger from a snapshot: channel={} block={}", channel, last.number());
     }
 
     /** Puts the beginning of a chain into an empty store. */
@@ -127,7 +127,7 @@ public final class LedgerDirectory implements AutoCloseable {
 
     private void create(ChannelId channel, Beginning beginning) throws IOException {
         if (contains(channel)) {
-            throw new IllegalStateException("there is a ledger of channel " + channel + " already");
+            throw new IllegalStateException("a ledger of channel " + channel + " already exists");
         }
         Path unfinished = folders.begin(channel);
         boolean complete = false;
@@ -186,7 +186,7 @@ public final class LedgerDirectory implements AutoCloseable {
         BlockStore store = BlockStore.open(channel, folders.of(channel));
         RocksLedger ledger =
                 RocksLedger.open(channel, store, validation, snapshots, store::sync, loop, readers, meters);
-        LOG.info("opened the ledger of channel {} at height {}", channel, ledger.height());
+        LOG.info("Opened ledger: channel={} height={}", channel, ledger.height());
         return ledger;
     }
 
@@ -223,12 +223,12 @@ public final class LedgerDirectory implements AutoCloseable {
         }
         if (!kept.equals(Optional.of(known.hash()))) {
             String number = Long.toUnsignedString(known.number());
-            String difference = kept.map(hash -> "is of another channel of that name: its block " + number
-                            + " has the hash " + Hex.of(hash) + ", the one given " + Hex.of(known.hash()))
+            String difference = kept.map(hash -> "belongs to another channel of that name: its block " + number
+                            + " has the hash " + Hex.of(hash) + ", but the given block has " + Hex.of(known.hash()))
                     .orElse(extent + ", and so cannot be compared with the block " + number + " that was given");
             throw new IllegalArgumentException(
-                    "this node has left channel " + channel + " and kept its chain, which " + difference
-                            + "; to begin anew, move " + folders.of(channel).getParent() + " away");
+                    "this peer has left channel " + channel + " and kept its ledger, which " + difference
+                            + "; to start over, move " + folders.of(channel).getParent() + " away");
         }
         folders.markJoined(channel);
     }

@@ -264,13 +264,13 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         Optional<String> obstacle = obstacle();
         ChannelState state = state().filter(any -> obstacle.isEmpty())
                 .orElseThrow(() -> new IllegalStateException(
-                        "there is no state of channel " + channel + ": " + obstacle.orElse("")));
+                        "channel " + channel + " has no world state: " + obstacle.orElse("")));
         // In this order, since a block may be committed between the two reads.
         long stored = chain.height();
         long validated = validatedHeight();
         if (validated < stored) {
-            throw new IllegalStateException("the state of channel " + channel + " is being computed: " + validated
-                    + " of " + stored + " blocks are worked in");
+            throw new IllegalStateException("the state of channel " + channel + " is being rebuilt: " + validated
+                    + " of " + stored + " blocks are validated");
         }
         return state;
     }
@@ -320,11 +320,10 @@ public final class RocksLedger implements Ledger, AutoCloseable {
             throw new IllegalStateException("the ledger of channel " + channel + " does not validate blocks");
         }
         if (chain.first() > 0) {
-            throw new IllegalStateException(
-                    "the ledger of channel " + channel + " began with a snapshot, and the blocks"
-                            + " before " + chain.first()
-                            + " are not here to compute its state from; leave the channel, move its"
-                            + " ledger away, and join it with a snapshot again");
+            throw new IllegalStateException("the ledger of channel " + channel
+                    + " was created from a snapshot and lacks the blocks before " + chain.first()
+                    + ", so its state cannot be rebuilt; leave the channel, move its ledger away, and join"
+                    + " from a snapshot again");
         }
         validation.restart(from);
         committer.wake();

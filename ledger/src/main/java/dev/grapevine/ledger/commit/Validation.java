@@ -213,7 +213,7 @@ final class Validation implements BlockWriter {
         } catch (UndecidableException e) {
             stop(String.valueOf(e.getMessage()), null);
         } catch (RuntimeException e) {
-            stop("this is a fault of this program, please report it: " + e, e);
+            stop("internal error, please report this bug: " + e, e);
         }
         return null;
     }
@@ -232,7 +232,11 @@ final class Validation implements BlockWriter {
 
     private void stop(String why, @Nullable RuntimeException fault) {
         obstacle = "block " + state.savepoint().height() + " cannot be validated: " + why;
-        LOG.error("channel {}: {}. Blocks are stored and passed on as before", channel, obstacle, fault);
+        LOG.error(
+                "Validation stopped: channel={} reason={}. Blocks are still stored and forwarded",
+                channel,
+                obstacle,
+                fault);
     }
 
     @Override
@@ -276,7 +280,8 @@ final class Validation implements BlockWriter {
             return 0;
         }
         if (block.number() % PROGRESS == 0) {
-            LOG.info("validated block {} of channel {}, which has {} blocks", block.number(), channel, chain.height());
+            LOG.info(
+                    "Validating stored blocks: block={} channel={} height={}", block.number(), channel, chain.height());
         }
         return block.block().getSerializedSize();
     }
@@ -291,8 +296,8 @@ final class Validation implements BlockWriter {
                 return taken.get();
             }
             LOG.warn(
-                    "channel {}: the stored verdict about block {} does not lead to its commit hash, so all from there"
-                            + " on are decided anew",
+                    "Stored validation codes do not match the commit hash, so validation restarts there:"
+                            + " channel={} block={}",
                     channel,
                     next);
             chain.write(

@@ -54,9 +54,9 @@ public final class Definitions {
                 .filter(found -> !found.plugin().isEmpty() && !found.policy().isEmpty());
         definition.filter(found -> !found.plugin().equals(BUILT_IN_PLUGIN)).ifPresent(found -> {
             throw new UndecidableException(
-                    "chaincode '" + chaincode.toStringUtf8() + "' demands the validation plugin '"
-                            + found.plugin().toStringUtf8() + "', and only '" + BUILT_IN_PLUGIN.toStringUtf8()
-                            + "' is known here; a peer that has it can process the channel");
+                    "chaincode '" + chaincode.toStringUtf8() + "' requires the validation plugin '"
+                            + found.plugin().toStringUtf8() + "', and this peer has only '"
+                            + BUILT_IN_PLUGIN.toStringUtf8() + "'; use a Go peer with that plugin for this channel");
         });
         return definition.map(Definition::policy);
     }

@@ -159,9 +159,8 @@ record StoredDefinitions(WorldState state) {
     }
 
     private static UndecidableException undecidable(ByteString chaincode, String why) {
-        return new UndecidableException(
-                "the definition of chaincode '" + chaincode.toStringUtf8() + "' is of no use: " + why
-                        + ". Go peers stop here as well; the channel's organisations have to find out how it came into"
-                        + " the state");
+        return new UndecidableException("the definition of chaincode '" + chaincode.toStringUtf8() + "' is invalid: "
+                + why + ". Go peers stop here as well; the channel's organisations must find out how it was"
+                + " committed");
     }
 }

@@ -52,7 +52,7 @@ public final class SnapshotExport implements AutoCloseable {
                 }
             });
         } catch (RejectedExecutionException stopping) {
-            LOG.debug("the snapshot of {} after block {} is written at the next start", channel, block);
+            LOG.debug("Snapshot will be written at the next start: channel={} block={}", channel, block);
         }
     }
 
@@ -60,14 +60,14 @@ public final class SnapshotExport implements AutoCloseable {
         try {
             DatabaseCopy.complete(copy);
             Path written = write(channel, database, block, copy);
-            LOG.info("the snapshot of {} after block {} is in {}", channel, block, written);
+            LOG.info("Snapshot completed: channel={} block={} directory={}", channel, block, written);
         } catch (IOException | RuntimeException e) {
             if (writer.isShutdown()) {
-                LOG.info("the snapshot of {} after block {} is written at the next start", channel, block);
+                LOG.info("Snapshot will be written at the next start: channel={} block={}", channel, block);
             } else {
                 LOG.error(
-                        "the snapshot of {} after block {} cannot be written, and is given up: {}; see to the disk,"
-                                + " and ask for one after a later block",
+                        "Snapshot failed and is dropped: channel={} block={} reason={}. Check the disk, and"
+                                + " request a snapshot of a later block",
                         channel,
                         block,
                         e.toString());
@@ -94,7 +94,7 @@ public final class SnapshotExport implements AutoCloseable {
         writer.shutdownNow();
         try {
             if (!writer.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("a snapshot is still being written");
+                LOG.warn("A snapshot is still being written at shutdown");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

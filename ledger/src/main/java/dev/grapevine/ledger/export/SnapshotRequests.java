@@ -67,7 +67,7 @@ public final class SnapshotRequests {
             requests.map(request -> request.getFileName().toString())
                     .forEach(name -> pending.add(Long.parseUnsignedLong(name)));
         } catch (IOException e) {
-            throw new UncheckedIOException("the requests for snapshots in " + folder + " cannot be read", e);
+            throw new UncheckedIOException("the snapshot requests in " + folder + " cannot be read", e);
         }
         pending.stream().filter(block -> Files.exists(copy(block))).forEach(this::export);
         committed(state.savepoint().height());
@@ -99,13 +99,14 @@ public final class SnapshotRequests {
             export(block);
         } catch (RuntimeException e) {
             // The request stays: after a disk error the ledger resumes at this block or before it.
-            LOG.warn("the ledger of {} cannot be copied for the snapshot after block {}", channel, block, e);
+            LOG.warn("Cannot copy the ledger for a snapshot: channel={} block={}", channel, block, e);
         }
     }
 
     private void giveUp(long block) {
         LOG.error(
-                "no snapshot of {} is taken after block {}: later blocks are committed; request a new one",
+                "Snapshot request dropped because later blocks are committed: channel={} block={}."
+                        + " Request a new one",
                 channel,
                 block);
         forget(block);
@@ -128,7 +129,11 @@ public final class SnapshotRequests {
         try {
             ChannelFolders.delete(request(block));
         } catch (IOException e) {
-            LOG.warn("a copy of the ledger of {} is left in {}; remove it", channel, request(block), e);
+            LOG.warn(
+                    "Cannot delete a ledger copy made for a snapshot: channel={} directory={}. Remove it" + " manually",
+                    channel,
+                    request(block),
+                    e);
         }
     }
 
@@ -150,7 +155,7 @@ public final class SnapshotRequests {
                 PrivateFiles.createFolder(request(wanted));
                 ChannelFolders.sync(folder);
             } catch (IOException e) {
-                return Verdict.rejected("not-noted", "the request cannot be noted: " + e);
+                return Verdict.rejected("not-noted", "the request cannot be stored: " + e);
             }
             pending.add(wanted);
             committed(last + 1);
@@ -176,7 +181,7 @@ public final class SnapshotRequests {
         if (export.isWritten(channel, block)) {
             return "snapshot already generated for " + number;
         }
-        return pending.size() < MAX_PENDING ? "" : "there are " + MAX_PENDING + " requests already";
+        return pending.size() < MAX_PENDING ? "" : MAX_PENDING + " snapshot requests are already pending";
     }
 
     /** Takes a request back. */

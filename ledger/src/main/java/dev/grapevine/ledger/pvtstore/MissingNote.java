@@ -65,7 +65,7 @@ record MissingNote(ByteString transaction, long since, long expiry, ExpectedSet 
                                     .map(KVMetadataWriteHash::getKeyHash)
                                     .collect(Collectors.toSet())));
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the note of a missing set does not parse", e);
+            throw new IllegalStateException("the record of a missing private write set does not parse", e);
         }
     }
 }

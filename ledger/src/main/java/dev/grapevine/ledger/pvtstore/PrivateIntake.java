@@ -62,7 +62,7 @@ final class PrivateIntake {
     Verdict<Kept> push(PrivateWriteSet set, ByteString sender, boolean endorsed) {
         CurrentState now = state.get();
         if (now.obstacle() != null) {
-            return Verdict.rejected("no-state", "private data is not kept where transactions are not validated");
+            return Verdict.rejected("no-state", "private data is not stored in a channel that is not validated");
         }
         if (PrivateSet.read(set.writes()).isEmpty()) {
             return Verdict.rejected("malformed-private-data", "not a KVRWSet");

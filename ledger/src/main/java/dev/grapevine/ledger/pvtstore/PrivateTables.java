@@ -103,7 +103,7 @@ public final class PrivateTables implements StateParticipant {
             try {
                 event.accept(listener);
             } catch (RuntimeException e) {
-                LOG.debug("channel {}: a listener to private data has failed", channel, e);
+                LOG.debug("A private data listener threw an exception: channel={}", channel, e);
             }
         }
     }

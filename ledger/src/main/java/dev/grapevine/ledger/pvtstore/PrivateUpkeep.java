@@ -74,7 +74,7 @@ final class PrivateUpkeep implements AutoCloseable {
         try {
             thread.execute(() -> attempt(task));
         } catch (RejectedExecutionException stopping) {
-            LOG.debug("the upkeep of {} goes on at the next start", tables.channel);
+            LOG.debug("Private data maintenance resumes at the next start: channel={}", tables.channel);
         }
     }
 
@@ -83,10 +83,7 @@ final class PrivateUpkeep implements AutoCloseable {
             task.run();
         } catch (RuntimeException e) {
             if (!closed) {
-                LOG.warn(
-                        "channel {}: the upkeep of private data has failed, and is tried again in an hour",
-                        tables.channel,
-                        e);
+                LOG.warn("Private data maintenance failed; retrying in an hour: channel={}", tables.channel, e);
             }
         }
     }

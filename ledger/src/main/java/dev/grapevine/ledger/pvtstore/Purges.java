@@ -112,7 +112,7 @@ final class Purges {
 
     private void log(Purged key, ByteString plain) {
         LOG.info(
-                "channel {}: transaction {} has purged {} from collection {} of {}",
+                "Purged private data: channel={} transaction={} removed {} from collection {} of {}",
                 tables.channel,
                 keys.get(key),
                 tables.settings.logsPurgedKeys()

@@ -100,8 +100,7 @@ final class TransientStore {
         }
         if (!sender.equals(IMPORTED) && !hasRoom(note)) {
             return Verdict.rejected(
-                    "transient-store-full",
-                    "too much private data waits for its transactions here, or too much of this sender's");
+                    "transient-store-full", "the transient store is full, or this sender has used up its quota");
         }
         chain.write((open, batch) -> {
             batch.put(open.of(Table.TRANSIENT), key, note.toBytes());

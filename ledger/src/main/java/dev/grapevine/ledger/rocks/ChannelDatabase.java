@@ -110,7 +110,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
         long free = Files.getFileStore(folder).getUsableSpace();
         if (free < needed) {
             throw new IOException(
-                    "No space left on device: to go on takes " + needed + " bytes, and " + free + " are free");
+                    "No space left on device: resuming needs " + needed + " bytes, and " + free + " are free");
         }
         Path trial = folder.resolveSibling("trial");
         try {

@@ -33,7 +33,11 @@ public final class ChannelFolders {
         try {
             PrivateFiles.restrictFolder(root);
         } catch (IOException e) {
-            LOG.warn("others may read the ledgers in {}, as its permissions cannot be changed: {}", root, e.toString());
+            LOG.warn(
+                    "Other users may be able to read the ledgers, because their permissions cannot be"
+                            + " changed: directory={} reason={}",
+                    root,
+                    e.toString());
         }
         ChannelFolders folders = new ChannelFolders(root);
         for (Path leftover : folders.children(name -> name.startsWith(UNFINISHED))) {

@@ -51,8 +51,8 @@ final class FileDescriptors {
         int open = databases.getAndUpdate(count -> isEnoughFor(count + 1) ? count + 1 : count);
         if (!isEnoughFor(open + 1)) {
             throw new LedgerException(
-                    "this process may not open enough files for more than " + open
-                            + " ledgers; raise its limit (ulimit -n, LimitNOFILE with systemd): it should be "
+                    "this process has too few file descriptors for more than " + open
+                            + " ledgers; raise its limit (ulimit -n, or LimitNOFILE with systemd) to "
                             + SHARE * (LASTING + FEWEST_TABLES) + " for each channel",
                     null);
         }

@@ -36,7 +36,7 @@ record HeightMark(Path file) {
         try (FileChannel open = FileChannel.open(file, OPTIONS, PrivateFiles.ofFile(file))) {
             open.write(ByteBuffer.allocate(Long.BYTES).putLong(height).flip(), 0);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot note the height of a chain: " + e.getMessage(), e);
+            throw new UncheckedIOException("cannot record the height of a ledger: " + e.getMessage(), e);
         }
     }
 }

@@ -27,7 +27,7 @@ public final class LedgerFaults {
         return message.contains(folder.resolve("LOCK").toString())
                 ? new LedgerException(
                         "the ledger of channel " + channel + " in " + folder + " is in use by another process ("
-                                + message + "); stop that one, or give this node a peer.fileSystemPath of its own",
+                                + message + "); stop that process, or give this peer its own peer.fileSystemPath",
                         cause)
                 : of(channel, folder, cause);
     }
@@ -50,7 +50,7 @@ public final class LedgerFaults {
 
     private static String remedy(String message) {
         if (message.contains("Too many open files")) {
-            return "this process may open no more files: raise its limit (ulimit -n)";
+            return "this process has run out of file descriptors: raise its limit (ulimit -n)";
         }
         return message.contains("No space left") ? "free some space on its disk" : "check the health of its disk";
     }
@@ -58,8 +58,8 @@ public final class LedgerFaults {
     static LedgerException damaged(ChannelId channel, Path folder, String what, @Nullable Throwable cause) {
         return new LedgerException(
                 "the ledger of channel " + channel + " in " + folder + " is damaged: " + what
-                        + "; stop the node, move that folder away and join the channel again: the blocks come back from"
-                        + " other peers and the ordering service",
+                        + "; stop the peer, move that directory away and join the channel again: the blocks are"
+                        + " fetched from other peers and the ordering service",
                 cause);
     }
 }

@@ -241,7 +241,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         try (FlushOptions flush = new FlushOptions().setWaitForFlush(wait).setAllowWriteStall(true)) {
             db.flush(flush, List.copyOf(tables.values()));
         } catch (RocksDBException e) {
-            LOG.warn("the database in {} cannot write tables: {}", db.getName(), e.getMessage());
+            LOG.warn("RocksDB cannot flush its tables: directory={} reason={}", db.getName(), e.getMessage());
         }
     }
 

@@ -22,7 +22,7 @@ final class RecordReader implements AutoCloseable {
         file = new BufferedInputStream(Files.newInputStream(path), 1 << 16);
         if (file.read() != SnapshotFile.FORMAT) {
             file.close();
-            throw new InvalidSnapshotException(path + " has another format than this program knows");
+            throw new InvalidSnapshotException(path + " has an unsupported format");
         }
         input = CodedInputStream.newInstance(file);
         input.setSizeLimit(MAX_RECORD);
@@ -38,7 +38,7 @@ final class RecordReader implements AutoCloseable {
             input.resetSizeCounter();
             return part.read();
         } catch (InvalidProtocolBufferException e) {
-            throw new InvalidSnapshotException(path + " ends too early, or holds what no peer writes");
+            throw new InvalidSnapshotException(path + " is truncated or malformed");
         }
     }
 
@@ -53,7 +53,7 @@ final class RecordReader implements AutoCloseable {
     /** To be called when all is read that should be there. */
     void finish() throws IOException {
         if (!next(input::isAtEnd)) {
-            throw new InvalidSnapshotException(path + " holds more than the file beside it counts");
+            throw new InvalidSnapshotException(path + " has more entries than its metadata file counts");
         }
     }
 

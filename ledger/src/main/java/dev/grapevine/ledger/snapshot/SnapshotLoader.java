@@ -60,7 +60,7 @@ public final class SnapshotLoader {
         try {
             snapshot.hashes(record -> loader.addHash(record, definitions));
         } catch (UndecidableException e) {
-            throw new InvalidSnapshotException("its collections cannot be told: " + e.getMessage());
+            throw new InvalidSnapshotException("its collections cannot be read: " + e.getMessage());
         }
         loader.flush();
         SnapshotMetadata metadata = snapshot.metadata();

@@ -38,12 +38,12 @@ public record SnapshotMetadata(
         ByteString hash = additional.hex("snapshot_hash");
         if (!Sha256.of(signable).equals(hash)) {
             throw new InvalidSnapshotException(SnapshotWriter.SIGNABLE + " in " + folder
-                    + " is not the file whose hash stands in " + SnapshotWriter.ADDITIONAL);
+                    + " does not match the hash in " + SnapshotWriter.ADDITIONAL);
         }
         String channel = members.text("channel_name");
         if (!ChannelId.isLegal(channel)) {
             throw new InvalidSnapshotException(
-                    "'" + channel + "' in " + SnapshotWriter.SIGNABLE + " is no channel's name");
+                    "'" + channel + "' in " + SnapshotWriter.SIGNABLE + " is not a valid channel name");
         }
         Members hashes = new Members(folder.resolve(SnapshotWriter.SIGNABLE), members.raw("snapshot_files_raw_hashes"));
         Map<String, String> files = new TreeMap<>();
@@ -63,10 +63,10 @@ public record SnapshotMetadata(
 
     private static ByteString bytes(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw new InvalidSnapshotException("there is no " + file + "; a snapshot's folder has one");
+            throw new InvalidSnapshotException("there is no " + file + ", which every snapshot directory must have");
         }
         if (Files.size(file) > MAX_BYTES) {
-            throw new InvalidSnapshotException(file + " is too large for what it should hold");
+            throw new InvalidSnapshotException(file + " is too large for a snapshot metadata file");
         }
         return ByteString.copyFrom(Files.readAllBytes(file));
     }
@@ -76,13 +76,14 @@ public record SnapshotMetadata(
         Members(Path file, ByteString text) throws InvalidSnapshotException {
             this(
                     file,
-                    JsonObject.read(text).orElseThrow(() -> new InvalidSnapshotException(file + " is no JSON object")));
+                    JsonObject.read(text)
+                            .orElseThrow(() -> new InvalidSnapshotException(file + " is not a JSON object")));
         }
 
         ByteString raw(String name) throws InvalidSnapshotException {
             ByteString value = members.get(name);
             if (value == null) {
-                throw new InvalidSnapshotException(file + " does not say '" + name + "'");
+                throw new InvalidSnapshotException(file + " lacks the field '" + name + "'");
             }
             return value;
         }
@@ -90,7 +91,7 @@ public record SnapshotMetadata(
         String text(String name) throws InvalidSnapshotException {
             ByteString value = raw(name);
             if (value.byteAt(0) != '"') {
-                throw new InvalidSnapshotException("'" + name + "' in " + file + " must be a text");
+                throw new InvalidSnapshotException("'" + name + "' in " + file + " must be a string");
             }
             return JsonObject.unquote(value);
         }

@@ -318,7 +318,7 @@ public final class RocksStateStore implements StateStore {
         try {
             ChannelFolders.delete(folder);
         } catch (IOException e) {
-            LOG.warn("a temporary state is left in {}", folder, e);
+            LOG.warn("Cannot delete a temporary state database: {}", folder, e);
         }
     }
 }

@@ -63,7 +63,7 @@ public final class StateSnapshot implements AutoCloseable {
         }
         return chain.use(open -> {
             if (open != tables) {
-                throw new EndorsementException("the ledger of this peer was opened anew meanwhile; ask again");
+                throw new EndorsementException("this peer's ledger was reopened during the simulation; try again");
             }
             try (ReadOptions options = new ReadOptions().setSnapshot(snapshot)) {
                 return action.from(open, options);

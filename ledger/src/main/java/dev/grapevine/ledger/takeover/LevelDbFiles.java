@@ -115,7 +115,7 @@ final class LevelDbFiles {
             footer.readRawVarint64();
             index = rows(file, table, footer);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new IOException(file + " is cut or damaged", e);
+            throw new IOException(file + " is truncated or damaged", e);
         }
         for (Map.Entry<ByteString, ByteString> block : index) {
             for (Map.Entry<ByteString, ByteString> row :

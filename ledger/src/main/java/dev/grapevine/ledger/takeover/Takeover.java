@@ -50,7 +50,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
             } catch (IOException | IllegalArgumentException | LedgerException e) {
                 if (ledgers.contains(channel)) {
                     LOG.warn(
-                            "no more of the Go peer's blocks of channel {} are taken over: {}. The rest comes from other"
+                            "Stopped copying the Go peer's blocks: channel={} reason={}. The rest comes from other"
                                     + " peers and the ordering service",
                             channel,
                             Printable.reason(e));
@@ -67,7 +67,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
         if (!ledgers.contains(channel)) {
             if (!goPeer.isActive(channel)) {
                 LOG.info(
-                        "channel {} is not taken over, since the Go peer had paused it, or was joining or leaving it",
+                        "Skipping a channel that the Go peer had paused, or was joining or leaving: channel={}",
                         channel);
                 return;
             }
@@ -81,13 +81,13 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
                 chain.append(next.get());
                 unreported += next.get().getSerializedSize();
                 if (unreported >= BYTES_BETWEEN_REPORTS) {
-                    LOG.info("taking over channel {} from the Go peer: at block {}", channel, chain.height());
+                    LOG.info("Copying the Go peer's blocks: channel={} height={}", channel, chain.height());
                     unreported = 0;
                 }
             }
             if (chain.height() > first) {
                 LOG.info(
-                        "took over channel {} from the Go peer at height {}; its blocks are validated again",
+                        "Copied the Go peer's blocks, which are now validated again: channel={} height={}",
                         channel,
                         chain.height());
             }
@@ -106,8 +106,8 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
         Path newest = newestSnapshot(channel)
                 .orElseThrow(
                         () -> new IOException(
-                                "it has no genesis block, as after joining with a snapshot. Have the Go peer"
-                                        + " take a snapshot ('peer snapshot submitrequest') and start this node again, or join the channel anew"));
+                                "it has no genesis block, as after joining from a snapshot. Take a snapshot on the Go"
+                                        + " peer ('peer snapshot submitrequest') and restart this peer, or join the channel again"));
         ledgers.create(Snapshot.open(newest), validation);
     }
 

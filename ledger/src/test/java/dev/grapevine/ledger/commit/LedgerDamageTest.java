@@ -69,7 +69,7 @@ class LedgerDamageTest {
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(this::open)
                     .isInstanceOf(LedgerException.class)
-                    .hasMessageContaining("the last 1 of its 51 blocks are gone")
+                    .hasMessageContaining("the last 1 of its 51 blocks are lost")
                     .hasMessageContaining("join the channel again");
         }
     }
@@ -90,7 +90,7 @@ class LedgerDamageTest {
 
         assertThatThrownBy(this::open)
                 .isInstanceOf(LedgerException.class)
-                .hasMessageContaining("the last 1 of its 1 blocks are gone");
+                .hasMessageContaining("the last 1 of its 1 blocks are lost");
     }
 
     /** What is in the middle of a small table was read already, and is not read again by this process. */
@@ -138,7 +138,7 @@ class LedgerDamageTest {
         assertThatThrownBy(() -> directory.rejoin(TestChain.CHANNEL, other))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("has the hash " + hash(TestChain.genesis()))
-                .hasMessageContaining("the one given " + hash(other));
+                .hasMessageContaining("the given block has " + hash(other));
         assertThat(directory.joined()).isEmpty();
     }
 
@@ -162,7 +162,7 @@ class LedgerDamageTest {
         try (RocksLedger ledger = open()) {
             assertThatThrownBy(() -> ledger.chain().verify())
                     .isInstanceOf(LedgerException.class)
-                    .hasMessageContaining("block 7 says it is 8");
+                    .hasMessageContaining("block 7 has the header number 8");
         }
     }
 

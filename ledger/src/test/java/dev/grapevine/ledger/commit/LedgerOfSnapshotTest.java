@@ -116,7 +116,7 @@ class LedgerOfSnapshotTest {
         assertThat(ledger.chain().info())
                 .isEqualTo(new ChainInfo(
                         FIRST + 1, LastBlock.of(RECORDED.get(FIRST).getHeader()).hash(), last.hash()));
-        assertThatThrownBy(() -> ledger.rebuild(0)).hasMessageContaining("began with a snapshot");
+        assertThatThrownBy(() -> ledger.rebuild(0)).hasMessageContaining("was created from a snapshot");
     }
 
     @Test
@@ -285,7 +285,7 @@ class LedgerOfSnapshotTest {
 
         try (LedgerDirectory empty = LedgerDirectory.open(other, Meters.NONE)) {
             assertThatThrownBy(() -> empty.create(snapshot, ValidatingLedgerTest.SETTINGS))
-                    .hasMessageContaining("ends too early");
+                    .hasMessageContaining("is truncated or malformed");
             assertThat(other).isEmptyDirectory();
         }
         open();

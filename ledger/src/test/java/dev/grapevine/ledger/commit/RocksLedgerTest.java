@@ -216,7 +216,7 @@ class RocksLedgerTest {
 
         assertThatThrownBy(() -> append(block))
                 .cause()
-                .hasMessageContaining("to go on takes")
+                .hasMessageContaining("resuming needs")
                 .hasMessageContaining("free some space");
         assertThat(ledger.chain().block(0)).isPresent();
 

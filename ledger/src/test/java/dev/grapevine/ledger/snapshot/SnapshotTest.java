@@ -95,7 +95,7 @@ class SnapshotTest {
         assertThatThrownBy(() -> Snapshot.open(folder)).hasMessageContaining("lacks its file 'public_state.data'");
 
         Files.writeString(folder.resolve(SnapshotWriter.SIGNABLE), "{}");
-        assertThatThrownBy(() -> Snapshot.open(folder)).hasMessageContaining("is not the file whose hash stands in");
+        assertThatThrownBy(() -> Snapshot.open(folder)).hasMessageContaining("does not match the hash in");
 
         Files.delete(folder.resolve(SnapshotWriter.ADDITIONAL));
         assertThatThrownBy(() -> Snapshot.open(folder)).hasMessageContaining("there is no ");

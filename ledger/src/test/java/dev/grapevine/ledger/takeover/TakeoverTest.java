@@ -143,7 +143,7 @@ class TakeoverTest {
                 .containsOnlyKeys(LAB)
                 .extractingByKey(LAB)
                 .asString()
-                .contains("take a snapshot");
+                .contains("Take a snapshot");
         assertThat(ledgers.joined()).containsExactly(OTHER);
     }
 

@@ -51,7 +51,7 @@ public final class Addresses {
             return STAND_IN;
         }
         if (endpoint.get().port() == 0) {
-            settings.fault("peer.address", configured, "others need its port, from 1 to 65535");
+            settings.fault("peer.address", configured, "it must have a port from 1 to 65535");
             return STAND_IN;
         }
         if (!detects && !ANY.contains(endpoint.get().host())) {

@@ -138,7 +138,7 @@ public final class Messages {
             question.answers.put(
                     member,
                     reachable
-                            ? Verdict.rejected("no-answer", "has not answered within " + timeout)
+                            ? Verdict.rejected("no-answer", "did not respond within " + timeout)
                             : Verdict.rejected("no-member", "is no longer a member"));
             if (reachable) {
                 question.silent.add(member);

@@ -59,7 +59,7 @@ public final class FileDataStorage implements DataStorage {
                 saved.add(DataEntries.parseDelimitedFrom(input));
             }
         } catch (IOException e) {
-            log.warn("{} is damaged; the other members have the rest", file(scope), e);
+            log.warn("Shared data file is damaged; other members will supply the rest: {}", file(scope), e);
         }
         return saved;
     }

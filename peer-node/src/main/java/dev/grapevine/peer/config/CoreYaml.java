@@ -42,11 +42,11 @@ public final class CoreYaml {
         settings.requireNoFaults();
         List<String> variables = settings.fromEnvironment();
         LOG.info(
-                "configured by {}{}",
+                "Loaded configuration from {}{}",
                 file,
-                variables.isEmpty() ? "" : ", and over it by the environment: " + String.join(" ", variables));
+                variables.isEmpty() ? "" : ", overridden by the environment: " + String.join(" ", variables));
         if (!ignored.isEmpty()) {
-            LOG.info("these keys belong to parts this peer does not have: {}", ignored);
+            LOG.info("Ignoring configuration keys that have no effect on this peer: {}", ignored);
         }
         return configuration;
     }

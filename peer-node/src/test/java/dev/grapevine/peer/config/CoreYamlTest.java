@@ -163,7 +163,7 @@ class CoreYamlTest {
     void wantsAnAddressThatCanBeDialled() {
         assertThatThrownBy(() -> read("peer: {address: 'pe:0'}"))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("peer.address is 'pe:0': others need its port");
+                .hasMessageContaining("peer.address is 'pe:0': it must have a port");
     }
 
     @Test

@@ -21,15 +21,15 @@ public final class PeerHealth {
                         each(
                                 faults.unjoined(),
                                 "could not be joined: ",
-                                "See to what it names, then join the channel again, or leave it."),
+                                "Fix that cause and join the channel again, or leave the channel."),
                         each(
                                 faults.unopened(),
                                 "cannot be opened: ",
-                                "See to what it names: it is tried again every few seconds. Or leave the channel."),
+                                "Fix that cause; the peer retries every few seconds. Or leave the channel."),
                         each(
                                 faults.excluded(),
-                                "keeps this peer out by its configuration: ",
-                                "Have the channel's administrators change that, or leave the channel."),
+                                "excludes this peer in its configuration: ",
+                                "Ask the channel's administrators to change the configuration, or leave the channel."),
                         each(
                                 faults.unwritable(),
                                 "cannot be written: ",
@@ -45,35 +45,34 @@ public final class PeerHealth {
 
     private static Optional<FailedCheck> judge(ChannelFacts channel) {
         ChannelProgress progress = channel.progress();
-        String heights = "at height " + Long.toUnsignedString(progress.height()) + " while others have "
+        String heights = "at height " + Long.toUnsignedString(progress.height()) + " while other nodes are at "
                 + Long.toUnsignedString(progress.known());
         if (channel.halted().isPresent()) {
             return Optional.of(failed(
                     channel.channel(),
                     "halted: " + channel.halted().get(),
-                    "See to what it names. A disk that works again is noticed within two minutes; after anything"
-                            + " else restart this peer. It serves what it has until then."));
+                    "Fix that cause. After a disk error the channel resumes within two minutes; otherwise"
+                            + " restart this peer. Until then it serves its stored blocks."));
         }
         if (channel.maintenance()) {
             return Optional.of(failed(
                     channel.channel(),
                     "gets no new blocks: its ordering service is in maintenance mode",
-                    "Wait until the administrators of the ordering service have ended that; this peer goes on"
-                            + " by itself."));
+                    "Wait until the ordering service leaves maintenance mode; this peer resumes" + " automatically."));
         }
         if (progress.standsStill()) {
             return Optional.of(failed(
                     channel.channel(),
-                    "stands still for " + progress.minutesStill() + " minutes " + heights,
-                    "Its log and gossip_rejected say whether others refuse this peer or cannot be reached:"
-                            + " check addresses, TLS authorities and its place in the channel's configuration."));
+                    "has been stalled for " + progress.minutesStill() + " minutes " + heights,
+                    "Check the log and gossip_rejected for refused or failed connections. Check addresses,"
+                            + " TLS CAs and this organisation's entry in the channel configuration."));
         }
         return progress.fallsBehind()
                 ? Optional.of(failed(
                         channel.channel(),
-                        "falls behind: " + heights,
-                        "Its disk, processor or network is slower than the channel is busy: give it more, or less else"
-                                + " to do."))
+                        "is falling behind: " + heights,
+                        "Its disk, CPU or network is too slow for the channel's load. Provide more resources, or"
+                                + " reduce its other load."))
                 : Optional.empty();
     }
 

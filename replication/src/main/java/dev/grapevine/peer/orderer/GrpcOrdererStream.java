@@ -46,7 +46,7 @@ final class GrpcOrdererStream implements OrdererStream {
         this.deadline = new Alarm(loop);
         this.patience = patience;
         this.life =
-                new SignsOfLife(channel, loop, patience, () -> end(endpoint + " has not answered within " + patience));
+                new SignsOfLife(channel, loop, patience, () -> end(endpoint + " did not respond within " + patience));
         this.call = channel.newCall(DELIVER, CallOptions.DEFAULT.withStreamTracerFactory(life));
     }
 

@@ -39,7 +39,7 @@ class PeerHealthTest {
         assertThat(reason(new ChannelFaults(Map.of(), lab, Map.of(), Map.of()))).isEqualTo("cannot be opened: why");
         assertThat(reason(new ChannelFaults(Map.of(), Map.of(), Map.of(), lab))).isEqualTo("cannot be written: why");
         assertThat(reason(new ChannelFaults(Map.of(), Map.of(), lab, Map.of())))
-                .isEqualTo("keeps this peer out by its configuration: why");
+                .isEqualTo("excludes this peer in its configuration: why");
     }
 
     private static String reason(ChannelFaults faults) {
@@ -51,7 +51,7 @@ class PeerHealthTest {
     @Test
     void namesTheChannelThatStandsStillAndHowFarOthersAre() {
         assertThat(only(channel(Optional.empty(), STILL)).reason())
-                .isEqualTo("stands still for 3 minutes at height 5 while others have 9");
+                .isEqualTo("has been stalled for 3 minutes at height 5 while other nodes are at 9");
     }
 
     @Test
@@ -66,7 +66,7 @@ class PeerHealthTest {
     @Test
     void namesTheChannelThatFallsBehind() {
         assertThat(only(channel(Optional.empty(), SLOW)).reason())
-                .isEqualTo("falls behind: at height 50 while others have 9000");
+                .isEqualTo("is falling behind: at height 50 while other nodes are at 9000");
     }
 
     @Test

@@ -129,7 +129,7 @@ class GrpcOrdererStreamsTest {
 
             server.stop();
 
-            assertThat(events.take()).asString().contains("has not answered within PT1S");
+            assertThat(events.take()).asString().contains("did not respond within PT1S");
         }
     }
 

@@ -117,7 +117,7 @@ public final class AdminService extends MemberAdmin {
                                     .missingPrivateData(channel.get().id(), use.getReconcile(), limit)
                                     .thenApply(missing -> missing.orElseThrow(() -> Status.FAILED_PRECONDITION
                                             .withDescription(
-                                                    "private data is switched off here: peer.gossip.pvtData.enabled is false")
+                                                    "private data is disabled on this peer: peer.gossip.pvtData.enabled is false")
                                             .asRuntimeException())));
                 });
     }
@@ -146,12 +146,12 @@ public final class AdminService extends MemberAdmin {
     public void channelStatus(SignedAdminRequest signed, StreamObserver<ChannelStatusResponse> client) {
         Verdict<AdminRequest> admitted = gate().admit(signed, clientCertificateHash(), this::mayAskForStatus);
         if (!admitted.isAccepted()) {
-            log.debug("refused a request for a channel's status: {}", admitted.rejection());
+            log.debug("Refused a channel status request: {}", admitted.rejection());
             refuse(client, Status.PERMISSION_DENIED, admitted.rejection().toString());
             return;
         }
         if (!admitted.value().hasChannelStatus()) {
-            refuse(client, Status.INVALID_ARGUMENT, "the request is not one for a channel's status");
+            refuse(client, Status.INVALID_ARGUMENT, "the request is not for a channel's status");
             return;
         }
         String name = admitted.value().getChannelStatus().getChannel();

@@ -76,7 +76,7 @@ public final class BlockEventService extends DeliverGrpc.DeliverImplBase {
             return blocksWithPrivateData.get().serve(client, clientCertificateHash);
         }
         client.onError(io.grpc.Status.UNIMPLEMENTED
-                .withDescription("private data is switched off on this peer; use Deliver, or ask another peer")
+                .withDescription("private data is disabled on this peer; use Deliver, or ask another peer")
                 .asRuntimeException());
         return new IgnoredRequests();
     }

@@ -93,7 +93,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             try {
                 executor.execute(this::pump);
             } catch (RejectedExecutionException e) {
-                log.debug("a Deliver stream ends with its server");
+                log.debug("Closing a Deliver stream, because the server is stopping");
             }
         }
     }
@@ -104,7 +104,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             try {
                 advance();
             } catch (RuntimeException e) {
-                log.warn("a Deliver stream failed", e);
+                log.warn("A Deliver stream failed", e);
                 end(Status.INTERNAL_SERVER_ERROR);
             }
             seen = wakeUps.addAndGet(-seen);
@@ -156,7 +156,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             seek = opened;
             unsubscribe = opened.chain().onChange(this::wake);
         } catch (RefusedSeek refused) {
-            log.debug("refused a Deliver request with {}: {}", refused.status(), refused.getMessage());
+            log.debug("Refused a Deliver request: status={} reason={}", refused.status(), refused.getMessage());
             end(refused.status());
         }
     }

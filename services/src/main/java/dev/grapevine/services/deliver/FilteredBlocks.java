@@ -64,7 +64,7 @@ final class FilteredBlocks {
             }
             filtered.addFilteredTransactions(transaction);
         } catch (InvalidProtocolBufferException unreadable) {
-            log.debug("block {} has an unreadable transaction", filtered.getNumber(), unreadable);
+            log.debug("A block has an unreadable transaction: block={}", filtered.getNumber(), unreadable);
         }
     }
 

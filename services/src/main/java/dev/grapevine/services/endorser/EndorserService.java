@@ -141,7 +141,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         String chaincode = proposal.chaincode();
         if (!running.take(chaincode, 1)) {
             return CompletableFuture.completedFuture(Answer.refusal("chaincode " + chaincode
-                            + " is busy: it has too many transactions under way; try again, or see whether it hangs")
+                            + " is busy: it has too many transactions in flight; try again, or check whether it hangs")
                     .unsigned());
         }
         return applications.process(proposal, purpose).whenComplete((response, failure) -> running.give(chaincode, 1));

@@ -37,8 +37,10 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     static final String NAME = "grapevine";
 
     private static final String FUNCTIONS =
-            "no such function: there are GetState CHAINCODE KEY, GetStateByRange CHAINCODE START END, GetHistoryForKey CHAINCODE KEY,"
-                    + " GetPrivateData, GetPrivateDataEntry and GetPrivateDataHash CHAINCODE COLLECTION KEY, and GetPrivateDataByRange CHAINCODE COLLECTION START END";
+            "unknown function; the functions are GetState CHAINCODE KEY, GetStateByRange CHAINCODE"
+                    + " START END, GetHistoryForKey CHAINCODE KEY, GetPrivateData, GetPrivateDataEntry and"
+                    + " GetPrivateDataHash CHAINCODE COLLECTION KEY, and GetPrivateDataByRange CHAINCODE"
+                    + " COLLECTION START END";
     /** Most keys or changes in an answer. */
     private static final int LIMIT = 1000;
     /** No more is added to an answer of so many bytes: clients refuse 4 MiB. */
@@ -48,7 +50,7 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     public CompletableFuture<Response> invoke(UnpackedProposal proposal) {
         Optional<ServedChannel> channel = channels.find(proposal.channel());
         if (channel.isEmpty()) {
-            return completedFuture(error("in which channel? the proposal must name one"));
+            return completedFuture(error("the proposal must name a channel"));
         }
         String function = proposal.function();
         Optional<Rejection> refusal =

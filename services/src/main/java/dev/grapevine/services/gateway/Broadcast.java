@@ -24,9 +24,9 @@ final class Broadcast {
     /** Fabric's words of a BFT node that has the transaction in a block already. */
     private static final String PROCESSED = "failed to submit request: request already processed";
 
-    private static final Status GONE = Status.CANCELLED.withDescription("the client has gone");
+    private static final Status GONE = Status.CANCELLED.withDescription("the client has disconnected");
     private static final Status LATE =
-            Status.DEADLINE_EXCEEDED.withDescription("no answer within peer.gateway.broadcastTimeout");
+            Status.DEADLINE_EXCEEDED.withDescription("no response within peer.gateway.broadcastTimeout");
 
     private static final int CLIENT_ERRORS = 400;
     private static final int SERVER_ERRORS = 500;

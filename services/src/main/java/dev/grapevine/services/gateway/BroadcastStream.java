@@ -70,7 +70,7 @@ final class BroadcastStream extends ClientCall.Listener<BroadcastResponse> {
 
     /** Breaks the stream off, and lets go of what the node has not read. */
     void cancel() {
-        call.cancel("the gateway needs the stream no more", null);
+        call.cancel("the gateway no longer needs the stream", null);
     }
 
     @Override
@@ -80,7 +80,7 @@ final class BroadcastStream extends ClientCall.Listener<BroadcastResponse> {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-        end = status.isOk() ? Status.UNAVAILABLE.withDescription("it ended the call without an answer") : status;
+        end = status.isOk() ? Status.UNAVAILABLE.withDescription("it ended the call without a response") : status;
         answer.completeExceptionally(end.asRuntimeException());
     }
 }

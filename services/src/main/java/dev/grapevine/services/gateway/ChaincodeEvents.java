@@ -31,7 +31,7 @@ record ChaincodeEvents(ServedChannels channels, Executor executor, Clock clock) 
         SignedData caller = new SignedData(request.getIdentity(), signed.getRequest(), signed.getSignature());
         ServedChannel channel = SignedRequests.authorise(channels, request.getChannelId(), RESOURCE, caller);
         if (request.getChaincodeId().isEmpty()) {
-            throw GatewayErrors.of(Code.INVALID_ARGUMENT, "the events of which chaincode? the request must name one");
+            throw GatewayErrors.of(Code.INVALID_ARGUMENT, "the request must name a chaincode");
         }
         long position = position(request.getStartPosition(), channel.readable());
         EventStream events = new EventStream(

@@ -69,7 +69,7 @@ public final class Connections implements AutoCloseable {
      */
     synchronized ManagedChannel to(RemoteNode node) {
         if (closed) {
-            throw new IllegalArgumentException("this peer stops");
+            throw new IllegalArgumentException("this peer is stopping");
         }
         ManagedChannel channel = kept.computeIfAbsent(node, this::open);
         if (kept.size() > MOST) {

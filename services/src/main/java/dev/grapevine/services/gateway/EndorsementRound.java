@@ -107,7 +107,7 @@ final class EndorsementRound {
         }
         if (!other.equals(result)) {
             log.warn(
-                    "{} of {} has another result than the first endorser; they differ in: {}",
+                    "Endorsement differs from the first endorser's: peer={} organisation={} differences={}",
                     answer.endorser().name(),
                     answer.endorser().organisation(),
                     ResultDifference.between(result, other));

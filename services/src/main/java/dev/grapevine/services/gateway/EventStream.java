@@ -94,6 +94,6 @@ final class EventStream implements Flow.Subscriber<CommittedBlock> {
 
     @Override
     public void onComplete() {
-        client.onError(GatewayErrors.of(Code.UNAVAILABLE, "this peer stops, or has left the channel"));
+        client.onError(GatewayErrors.of(Code.UNAVAILABLE, "this peer is stopping, or has left the channel"));
     }
 }

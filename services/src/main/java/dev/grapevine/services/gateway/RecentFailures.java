@@ -24,7 +24,11 @@ final class RecentFailures {
         long now = System.nanoTime();
         times.values().removeIf(time -> now - time > MEMORY);
         if (times.put(node.address(), now) == null) {
-            log.warn("{} of {} does not answer the gateway: {}", node.name(), node.organisation(), why);
+            log.warn(
+                    "The gateway got no response: node={} organisation={} reason={}",
+                    node.name(),
+                    node.organisation(),
+                    why);
         }
     }
 

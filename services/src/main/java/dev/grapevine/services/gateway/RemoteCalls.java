@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Asks another peer one thing: sends one request and takes one answer. */
 record RemoteCalls(Connections connections, RecentFailures failures, IncomingAnswers coming) {
-    private static final String TOO_LARGE = "there is no room for its answer";
+    private static final String TOO_LARGE = "the gateway has no memory left for its response";
 
     /**
      * Begins a call, which ends with the {@linkplain io.grpc.Context#current() context} that it is made in.
@@ -81,7 +81,7 @@ record RemoteCalls(Connections connections, RecentFailures failures, IncomingAns
                             answer.completeExceptionally(
                                     status.isOk()
                                             ? GatewayErrors.of(
-                                                    Status.Code.UNAVAILABLE, "it ended the call without an answer")
+                                                    Status.Code.UNAVAILABLE, "it ended the call without a response")
                                             : status.asRuntimeException());
                         }
                     }

@@ -32,7 +32,7 @@ final class ResultDifference {
         } catch (InvalidProtocolBufferException e) {
             return "one does not parse: " + e.getMessage();
         }
-        return difference.parts.isEmpty() ? "their form only" : String.join(", ", difference.parts);
+        return difference.parts.isEmpty() ? "their encoding only" : String.join(", ", difference.parts);
     }
 
     /** The actions of a chaincode, out of a serialised protos.ProposalResponsePayload. */
@@ -74,7 +74,10 @@ final class ResultDifference {
         note("the reads of " + name, ours.getReadsList(), theirs.getReadsList());
         note("the range queries of " + name, ours.getRangeQueriesInfoList(), theirs.getRangeQueriesInfoList());
         note("the writes of " + name, ours.getWritesList(), theirs.getWritesList());
-        note("the key policies of " + name, ours.getMetadataWritesList(), theirs.getMetadataWritesList());
+        note(
+                "the state-based endorsement policies of " + name,
+                ours.getMetadataWritesList(),
+                theirs.getMetadataWritesList());
         note("the private data of " + name, one.getCollectionHashedRwsetList(), other.getCollectionHashedRwsetList());
     }
 

@@ -293,7 +293,7 @@ class OrderingTest {
             firstReceived.join();
         }
 
-        assertThat(outcome.join().detail().getMessage()).contains("the client has gone");
+        assertThat(outcome.join().detail().getMessage()).contains("the client has disconnected");
         assertThat(firstEnd.join()).isFalse();
         assertThat(failures.last(List.of(frozen, good), RemoteNode::address)).containsExactly(frozen, good);
     }

@@ -53,7 +53,7 @@ class RemoteCallsTest {
             assertThat(ask(greedy))
                     .failsWithin(PATIENCE)
                     .withThrowableThat()
-                    .withMessageContaining("there is no room for its answer");
+                    .withMessageContaining("no memory left for its response");
             for (int time = 0; time < 4; time++) {
                 assertThat(ask(modest)).succeedsWithin(PATIENCE);
             }

@@ -25,7 +25,7 @@ class DoctorTest {
                     "the doctor has asked for the channel's members",
                     () -> node.doctor()
                             .contains("channel " + FabricNetwork.CHANNEL + ": " + bootstrap
-                                    + " does not say whom it sees"));
+                                    + " does not report which peers it sees"));
 
             assertThat(node.doctor())
                     .contains("\"ok\":true")

@@ -46,12 +46,12 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
     static Addresses given(Endpoint address, X509Certificate tls) {
         if (!ClientChannels.isFor(address.host(), tls)) {
             throw new CommandFailure("the peer's TLS certificate is for " + hosts(tls) + ", not for " + address.host()
-                    + "; give one of these in --address");
+                    + "; give one of those hosts in --address");
         }
         Endpoint listening = listening(address);
         if (!isFree(listening)) {
-            throw new CommandFailure("cannot listen at " + listening + ": the port is in use, or not for this user;"
-                    + " give another one in --address");
+            throw new CommandFailure("cannot listen at " + listening
+                    + ": the port is in use, or this user may not bind it; give another one in --address");
         }
         Endpoint operations = free(LOOPBACK, OPERATIONS_PORT)
                 .filter(candidate -> candidate.port() != address.port())

@@ -39,7 +39,7 @@ final class Caller implements AutoCloseable {
             folder = Files.createTempDirectory("grapevine-init");
         } catch (IOException e) {
             resources.close();
-            throw new CommandFailure("cannot make a temporary folder", e);
+            throw new CommandFailure("cannot create a temporary directory", e);
         }
         // Waiting for silent nodes takes long enough for a Ctrl-C, which must not leave the keys behind.
         Runtime.getRuntime().addShutdownHook(new Thread(this::removeKeys, "remove-keys"));
@@ -54,7 +54,7 @@ final class Caller implements AutoCloseable {
                         organisation,
                         MspVersion.V3_0,
                         SignatureProvider.bouncyCastle()),
-                "the MSP folder in --from cannot be used");
+                "the MSP directory in --from cannot be used");
     }
 
     /** Whether the authority of this peer has also certified the given identity, whatever MSP ID that names. */

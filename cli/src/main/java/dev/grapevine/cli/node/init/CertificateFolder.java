@@ -31,8 +31,9 @@ record CertificateFolder(Path folder) {
     CertificateFolder {
         folder = folder.toAbsolutePath().normalize();
         if (!Files.isDirectory(folder.resolve("msp/cacerts"))) {
-            throw new CommandFailure("there is no " + folder.resolve("msp/cacerts") + "; --from must be the folder of a"
-                    + " peer, with msp and tls, or of an organisation, such as peerOrganizations/org1.example.com");
+            throw new CommandFailure("there is no " + folder.resolve("msp/cacerts")
+                    + "; --from must be a peer's directory, with msp and tls, or an organisation's, such as"
+                    + " peerOrganizations/org1.example.com");
         }
     }
 
@@ -83,7 +84,7 @@ record CertificateFolder(Path folder) {
                 : Listing.pem(Listing.files(tls.resolve(enrolled)));
         if (content.isEmpty()) {
             throw new CommandFailure("there is no " + tls.resolve(name) + ", and nothing in " + tls.resolve(enrolled)
-                    + "; a peer needs a TLS certificate, its key and its authority");
+                    + "; a peer needs a TLS certificate, its key and its CA");
         }
         return content;
     }
@@ -104,7 +105,7 @@ record CertificateFolder(Path folder) {
     private List<String> peerUnits() {
         FabricNodeOUs units = Input.accepted(
                         MspDirectory.read(folder.resolve("msp"), new MspId("any")),
-                        "the MSP folder in " + folder + " cannot be used")
+                        "the MSP directory in " + folder + " cannot be used")
                 .getFabricNodeOus();
         return units.getEnable() ? List.of(units.getPeerOuIdentifier().getOrganizationalUnitIdentifier()) : List.of();
     }
@@ -118,9 +119,9 @@ record CertificateFolder(Path folder) {
                         Listing.pem(Stream.concat(Listing.files(home), ofFabricCa)),
                         Validity.startingNow(Instant.now()),
                         new SecureRandom())
-                .orElseThrow(() -> new CommandFailure("there is no authority with its private key in " + home
-                        + "; enrol the peer with your organisation's CA, and give the folder with its msp and tls in"
-                        + " --from"));
+                .orElseThrow(() -> new CommandFailure("there is no CA with its private key in " + home
+                        + "; enroll the peer with your organisation's CA, and give the directory with its msp and"
+                        + " tls in --from"));
     }
 
     /** The TLS authorities of all organisations whose folders lie beside this one's. In any other layout, those places are somebody else's. */

@@ -23,10 +23,10 @@ record CoreYamlText(
               fileSystemPath: data # ledgers and chaincode packages
               tls:
                 enabled: true
-                clientAuthRequired: %s # true: callers must show a TLS certificate, and this peer shows its own to ordering nodes
+                clientAuthRequired: %s # true: mutual TLS, with clients and with orderers
                 cert: {file: tls/server.crt}
                 key: {file: tls/server.key}
-                rootcert: {file: tls/ca.crt} # the channels bring the authorities of other organisations
+                rootcert: {file: tls/ca.crt} # other organisations' TLS CAs come from the channels
                 clientRootCAs: {files: [tls/ca.crt]}
               gossip:
                 bootstrap: [%s] # peers of this organisation
@@ -34,7 +34,7 @@ record CoreYamlText(
                 orgLeader: %s # whether this peer fetches blocks from the ordering service itself
                 state: {enabled: true} # fetch missing blocks from other peers
             %soperations:
-              listenAddress: %s # a page for the browser, /healthz and /metrics
+              listenAddress: %s # the status page, /healthz and /metrics
             metrics:
               provider: prometheus
             """;

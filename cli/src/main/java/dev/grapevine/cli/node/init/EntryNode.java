@@ -49,24 +49,26 @@ record EntryNode(String address, ByteString authorities, Optional<SerializedIden
                     address + " cannot be reached: " + contact.unreachable().get() + "; check --network");
         }
         if (contact.certificates().isEmpty()) {
-            throw new CommandFailure(address + " does not answer with TLS; check --network. For a network without TLS,"
-                    + " write the core.yaml yourself");
+            throw new CommandFailure(
+                    address + " does not respond with TLS; check --network. For a network without TLS, write the"
+                            + " core.yaml yourself");
         }
         X509Certificate shown = contact.certificates().get(0);
         if (!isVouchedFor(contact.certificates(), authorities)) {
-            throw new CommandFailure("the TLS certificate of " + address + " has expired, or is of an authority that is"
-                    + " not known here, " + shown.getIssuerX500Principal() + "; give that authority in --tls-ca");
+            throw new CommandFailure(
+                    "the TLS certificate of " + address + " has expired, or was issued by an unknown CA, "
+                            + shown.getIssuerX500Principal() + "; give that CA in --tls-ca");
         }
         if (!ClientChannels.isFor(Endpoint.parse(address).value().host(), shown)) {
-            throw new CommandFailure("the TLS certificate of " + address + " is for other hosts; it is that of "
-                    + shown.getSubjectX500Principal() + ". Name the node in --network as its certificate does");
+            throw new CommandFailure("the TLS certificate of " + address + " is for other hosts; its subject is "
+                    + shown.getSubjectX500Principal() + ". In --network, use a host name from that certificate");
         }
         return new EntryNode(address, authorities, contact.identity());
     }
 
     static boolean isVouchedFor(List<X509Certificate> chain, ByteString authorities) {
         try {
-            TlsTrust.manager(new PemText("the TLS authorities", authorities).certificates())
+            TlsTrust.manager(new PemText("the TLS CAs", authorities).certificates())
                     .checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
             return true;
         } catch (CertificateException e) {
@@ -81,7 +83,7 @@ record EntryNode(String address, ByteString authorities, Optional<SerializedIden
      */
     List<Channel> channels(Caller caller, SigningIdentity own, List<String> wanted) {
         if (wanted.isEmpty() && peer.filter(caller::isOfOwnOrganisation).isEmpty()) {
-            throw new CommandFailure(address + " is " + (peer.isPresent() ? "of another organisation" : "no peer")
+            throw new CommandFailure(address + " is " + (peer.isPresent() ? "in another organisation" : "not a peer")
                     + " and does not list its channels; name them with --channel, or a peer of your organisation in"
                     + " --network");
         }
@@ -105,11 +107,11 @@ record EntryNode(String address, ByteString authorities, Optional<SerializedIden
                             "the configuration of channel " + name + " cannot be used"));
         } catch (CommandFailure refused) {
             throw new CommandFailure(address + ", asked as a peer of " + organisation + ": " + refused.getMessage()
-                    + ". Check --channel and --msp-id. A peer that has joined with a snapshot has no genesis block;"
-                    + " name an ordering node in --network then");
+                    + ". Check --channel and --msp-id. A peer that joined from a snapshot has no genesis"
+                    + " block; in that case, name an orderer in --network");
         }
         if (channel.config().application().organisation(organisation).isEmpty()) {
-            throw new CommandFailure(organisation + " is no organisation of peers in channel " + name
+            throw new CommandFailure(organisation + " is not a peer organisation of channel " + name
                     + "; have the channel's administrators add it, or check --from and --msp-id");
         }
         return channel;

@@ -36,63 +36,62 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "init",
         description = {
-            "Make the folder of a peer for an existing network, from its organisation's certificates and the address of one node.",
-            "It asks the network for the MSP ID, the channels, their genesis blocks, other peers and the ordering nodes, writes a"
-                    + " core.yaml, and prints the commands that start the peer and join the channels.",
-            "If something is missing or wrong, it says so and writes nothing."
+            "Create a peer's directory for an existing network, from its organisation's certificates"
+                    + " and the address of one peer or orderer.",
+            "The command queries the network for the MSP ID, channels, genesis blocks, peers and"
+                    + " orderers. It writes a core.yaml, and prints the commands that start the peer and join"
+                    + " the channels.",
+            "If anything is missing or wrong, it reports that and writes nothing."
         },
         mixinStandardHelpOptions = true)
 public final class InitCommand implements Callable<Integer> {
     /** Variables of an administrator's shell, which a peer would take for its own. */
     private static final List<String> OF_A_CALLER = List.of("CORE_PEER_MSPCONFIGPATH", "CORE_PEER_ADDRESS");
 
-    @Parameters(paramLabel = "FOLDER", description = "The folder to make. Its name becomes that of the peer.")
+    @Parameters(paramLabel = "FOLDER", description = "The directory to create. Its name becomes the peer's name.")
     private Path folder = Path.of("");
 
     @Option(
             names = "--from",
             required = true,
             paramLabel = "DIR",
-            description =
-                    "The peer's folder with msp and tls, which are copied; or its organisation's folder with ca and"
-                            + " tlsca, whose keys then issue new certificates.")
+            description = "Either a peer's directory with msp and tls, which are copied, or an organisation's"
+                    + " directory with ca and tlsca, whose keys issue new certificates.")
     private Path from = Path.of("");
 
     @Option(
             names = "--network",
             required = true,
             paramLabel = "HOST:PORT",
-            description = "Any peer or ordering node of the network.")
+            description = "Any peer or orderer of the network.")
     private String network = "";
 
     @Option(
             names = {"-c", "--channel"},
             paramLabel = "NAME",
-            description =
-                    "A channel to join; repeatable. Without, all channels of that node, which must then be a peer of"
-                            + " the same organisation.")
+            description = "A channel to join. Repeatable. By default all channels of the --network node, which"
+                    + " must then be a peer of the same organisation.")
     private List<String> channelNames = new ArrayList<>();
 
     @Option(
             names = "--address",
             paramLabel = "HOST:PORT",
-            description =
-                    "Where others reach the new peer; without, this machine and the first free port from 7051 on.")
+            description = "The new peer's advertised address; by default this machine and the first free port from"
+                    + " 7051.")
     private @Nullable String address;
 
     @Option(
             names = "--msp-id",
             paramLabel = "ID",
-            description =
-                    "The organisation's MSP ID; without, the one that its peer tells, or else Org1MSP for a folder"
-                            + " org1.example.com.")
+            description = "The organisation's MSP ID; by default the one that its peer reports, or else Org1MSP"
+                    + " for a directory org1.example.com.")
     private @Nullable String mspId;
 
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
-            description = "The TLS authority of that node, unless it is the organisation's own or lies beside it as"
-                    + " cryptogen writes them.")
+            description = "The TLS CA of the --network node. Not needed if it is the organisation's own, or lies"
+                    + " beside it in cryptogen's layout.")
     private @Nullable Path tlsAuthority;
 
     @Mixin
@@ -101,14 +100,14 @@ public final class InitCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (Files.isRegularFile(folder) || Listing.entries(folder).findAny().isPresent()) {
-            throw new CommandFailure(folder + " exists already; name a new or empty folder");
+            throw new CommandFailure(folder + " already exists; name a new or empty directory");
         }
         CertificateFolder certificates = new CertificateFolder(from);
         NewPeer peer;
         try {
             peer = output.during(() -> "asking " + network + " and the nodes that it names", () -> plan(certificates));
         } catch (IllegalArgumentException | UncheckedIOException e) {
-            throw new CommandFailure("cannot make a peer of " + from, e);
+            throw new CommandFailure("cannot create a peer from " + from, e);
         }
         if (peer.findings().stream().anyMatch(Finding::isWrong)) {
             throw new CommandFailure("the peer would not work, so nothing was written:\n" + text(peer.findings()));
@@ -151,7 +150,7 @@ public final class InitCommand implements Callable<Integer> {
                 new PemText("the peer's TLS certificate", files.get(PeerFolder.TLS_CERTIFICATE)).certificates();
         if (!EntryNode.isVouchedFor(chain, files.get(PeerFolder.TLS_ROOTS))) {
             throw new CommandFailure(
-                    "the TLS certificate in " + from + " has expired, or is not of the authority beside it");
+                    "the TLS certificate in " + from + " has expired, or was not issued by the CA beside it");
         }
         return chain.get(0);
     }
@@ -173,20 +172,20 @@ public final class InitCommand implements Callable<Integer> {
         Optional<MspId> told = entry.peer().filter(caller::isOfOwnOrganisation).map(peer -> new MspId(peer.getMspid()));
         if (mspId != null && told.isPresent() && !told.get().equals(assumed)) {
             throw new CommandFailure("--msp-id is " + mspId + ", but " + network
-                    + " has a certificate of the same authority" + " and is of " + told.get());
+                    + " has a certificate from the same CA and the MSP ID " + told.get());
         }
         X509SigningIdentity own = caller.identity(told.orElse(assumed));
         if (own.identity().isKnownAsNoPeer()) {
             throw new CommandFailure(
-                    "the certificate in " + from + " is not that of a peer; enrol one of the type peer");
+                    "the certificate in " + from + " is not a peer's; enroll an identity of type peer");
         }
         if (entry.peer()
                 .filter(peer -> peer.toByteString().equals(own.serialized()))
                 .isPresent()) {
-            throw new CommandFailure(
-                    network + " runs with the certificate in " + from + ", and two peers cannot share one."
-                            + " Give the organisation's folder or another peer's in --from. To replace that peer, stop it and"
-                            + " run 'grapevine node start' with its core.yaml and variables");
+            throw new CommandFailure(network + " runs with the certificate in " + from
+                    + ", and two peers cannot share one. Give the organisation's directory or another peer's"
+                    + " in --from. To replace that peer, stop it and run 'grapevine node start' with its"
+                    + " core.yaml and variables");
         }
         return own;
     }
@@ -244,7 +243,7 @@ public final class InitCommand implements Callable<Integer> {
         output.print(
                 json,
                 text(peer.findings()) + "\n\n" + folder + " is a peer of " + peer.organisation() + " at "
-                        + peer.addresses().announced() + ", with its page at http://"
+                        + peer.addresses().announced() + ", with its status page at http://"
                         + peer.addresses().operations() + ".\n" + next + "\n\n  " + String.join("\n  ", commands));
         if (OF_A_CALLER.stream().anyMatch(System.getenv()::containsKey)) {
             output.remark(

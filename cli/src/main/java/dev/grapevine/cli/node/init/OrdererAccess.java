@@ -52,8 +52,7 @@ record OrdererAccess(List<Route> reached, List<String> faults) {
                         reached.put(orderer.address(), route);
                         break;
                     }
-                    faults.putIfAbsent(
-                            orderer.address(), "ordering node " + orderer + " gives no blocks: " + fault.get());
+                    faults.putIfAbsent(orderer.address(), "orderer " + orderer + " delivers no blocks: " + fault.get());
                 }
             }
         }
@@ -90,12 +89,12 @@ record OrdererAccess(List<Route> reached, List<String> faults) {
 
     /** One node is enough to go on with, and so is a peer of the organisation that has the blocks. */
     List<Finding> findings(boolean hasBootstrapPeer) {
-        String remedy = "If it has another address from here, add that to peer.deliveryclient.addressOverrides.";
+        String remedy = "If it is reachable at another address, add that to peer.deliveryclient.addressOverrides.";
         Finding.Level level = reached.isEmpty() && !hasBootstrapPeer ? Finding.Level.WRONG : Finding.Level.NOTE;
         return Stream.concat(
                         reached.stream()
                                 .map(route ->
-                                        Finding.good("ordering node " + route.orderer() + " gives blocks to this peer"
+                                        Finding.good("orderer " + route.orderer() + " delivers blocks to this peer"
                                                 + (route.isOverride() ? " at " + route.address() : ""))),
                         faults.stream()
                                 .map(fault ->

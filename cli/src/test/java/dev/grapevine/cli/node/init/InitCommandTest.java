@@ -250,7 +250,7 @@ class InitCommandTest {
         assertRefused(init(org1.folder(), ordererAddress), "does not list its channels", "--channel");
         assertRefused(init(org1.folder(), ownPeer, "--channel=other"), "channel other", "NOT_FOUND");
         assertRefused(init(org1.folder(), ordererAddress, "--channel=lab"), "as a peer of Org1MSP", "--msp-id");
-        assertRefused(init(org1.folder(), ownPeer, "--msp-id=Org1MSP"), "is of Growers");
+        assertRefused(init(org1.folder(), ownPeer, "--msp-id=Org1MSP"), "the MSP ID Growers");
         assertRefused(init(org1.folder(), ownPeer, "--address=" + foreignPeer), "the port is in use");
     }
 
@@ -260,7 +260,7 @@ class InitCommandTest {
         Files.delete(keyless.resolve("ca/priv_sk"));
 
         assertRefused(init(network, ownPeer), "msp/cacerts", "--from");
-        assertRefused(init(keyless, ownPeer), "no authority with its private key");
+        assertRefused(init(keyless, ownPeer), "no CA with its private key");
         assertRefused(init(folderOfPeer(0), ownPeer), "two peers cannot share one");
         assertRefused(init(folderOfPeer(1), ownPeer, "--address=elsewhere.invalid:7051"), "not for elsewhere.invalid");
     }
@@ -269,7 +269,7 @@ class InitCommandTest {
     void overwritesNothing() throws IOException {
         Path kept = Files.writeString(Files.createDirectory(folder()).resolve("core.yaml"), "mine");
 
-        assertThat(init(org1.folder(), ownPeer).err()).contains("exists already");
+        assertThat(init(org1.folder(), ownPeer).err()).contains("already exists");
         assertThat(kept).hasContent("mine");
     }
 }
