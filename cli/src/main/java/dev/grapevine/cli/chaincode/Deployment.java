@@ -70,9 +70,10 @@ final class Deployment {
                 .orElse(List.of());
     }
 
-    /** Returns the ID of the package that the organisation has approved so far. */
+    /** Returns the ID of the package that the organisation has approved so far. A package that awaits another version does not count. */
     Optional<String> approvedPackage() {
-        return pending.filter(next -> !inForce)
+        return pending.filter(next -> committed.getSequence() == 0
+                        || (!inForce && next.getVersion().equals(wanted.getVersion())))
                 .or(() -> committed.getSequence() == 0
                         ? Optional.empty()
                         : lifecycle.approval(wanted.getName(), committed.getSequence()))
@@ -87,6 +88,10 @@ final class Deployment {
     /** Returns what the user may not expect of approving the wanted definition with a package. */
     List<String> warnings(String packageId) {
         List<String> warnings = new ArrayList<>(unknownOrganisations());
+        if (isPackageUnknown(packageId)) {
+            warnings.add(
+                    "this peer does not have the package that your organisation has approved, so its TLS settings are not kept");
+        }
         String approval = "your organisation's approval of sequence " + (committed.getSequence() + 1);
         pending.filter(next -> committed.getSequence() > 0).ifPresent(next -> {
             if (!inForce) {
@@ -97,6 +102,20 @@ final class Deployment {
             }
         });
         return warnings;
+    }
+
+    /** A peer may lack the approved package, or the private data that names it. */
+    private boolean isPackageUnknown(String wantedPackage) {
+        Optional<String> approved = approvedPackage();
+        if (approved.isPresent()) {
+            return !approved.get().equals(wantedPackage)
+                    && !lifecycle.installed().contains(approved.get());
+        }
+        return committed.getSequence() > 0
+                && lifecycle.approval(wanted.getName(), committed.getSequence()).isEmpty()
+                && lifecycle
+                        .approvalsInForce(wanted.getName())
+                        .getOrDefault(lifecycle.connection().mspId(), false);
     }
 
     /** Only warns, since Fabric allows a policy to name an organisation that will join later. */

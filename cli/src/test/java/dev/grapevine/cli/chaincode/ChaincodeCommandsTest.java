@@ -121,6 +121,20 @@ class ChaincodeCommandsTest {
     }
 
     @Test
+    void aPackageThatAwaitsAnotherVersionIsNotKept() throws IOException {
+        String running = network.deploy("stock", Ports.free());
+        org1.deploy("stock", Ports.free(), "-v", "2.0");
+
+        CommandRun run = succeed(org1.run("deploy", "-n", "stock", OWN));
+
+        assertThat(run.out()).contains(running);
+        assertThat(run.err()).contains("this replaces your organisation's approval of sequence 2; version: 2.0 -> 1.0");
+        assertThat(succeed(network.strict.run("deploy", "-n", "stock", "--address=localhost:" + Ports.free()))
+                        .err())
+                .contains("does not have the package that your organisation has approved");
+    }
+
+    @Test
     void aNewAddressKeepsTlsAndAnApprovalThatIsNotCommittedYet() throws IOException {
         String ca = "--chaincode-ca=" + org1.files().resolve("tls/ca.crt");
         int port = Ports.free();
@@ -171,7 +185,7 @@ class ChaincodeCommandsTest {
                 .contains("the chaincode's command exited with code 3", "no such class");
         assertThat(fail(org1.run("deploy", "-n", "broken", "stray"))).contains("'stray'");
         assertThat(succeed(org1.run("list")).out()).doesNotContain("broken");
-        assertThat(succeed(network.strict.run("list")).out()).doesNotContain("installed on");
+        assertThat(succeed(network.org2.run("list")).out()).doesNotContain("not yet committed");
     }
 
     @Test
