@@ -31,7 +31,7 @@ class DoctorTest {
                     .contains("\"ok\":true")
                     .contains(bootstrap + " responds and accepts this peer")
                     .contains("whether other peers can is unknown")
-                    .contains("A Go peer tells only those who may write to the channel");
+                    .contains("only to its writers");
         }
     }
 }
