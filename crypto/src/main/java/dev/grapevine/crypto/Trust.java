@@ -140,7 +140,7 @@ final class Trust {
         Rejection why = unknown.reason().equals(Msp.OTHER_ORGANISATION)
                 ? new Rejection(
                         Rejection.UNKNOWN_ORGANISATION,
-                        unknown.detail() + " nor of another that we share a channel with")
+                        unknown.detail() + "; none of this peer's channels has that organisation either")
                 : unknown;
         for (TrustedChannel joined : channels.values()) {
             Verdict<Identity> there = joined.config().msps().deserialize(serialized);

@@ -45,7 +45,7 @@ final class DemoStory {
         int peers = network.peers().size();
         table.say("starting an orderer and " + peers + " peers");
         network.start();
-        waitFor("the peers to answer", () -> running().size() == peers);
+        waitFor("the peers to respond", () -> running().size() == peers);
         table.say("every peer has a status page for the browser; peer0's is at "
                 + network.peers().get(0).page());
         network.joinAll();
@@ -75,7 +75,7 @@ final class DemoStory {
 
     /** Transactions that have read the same version of a key and write it: one can be valid. */
     private void race() {
-        waitFor("the contract to answer", claims::answers);
+        waitFor("the contract to respond", claims::answers);
         table.say(RIVALS.size() + " clients call the contract through peer0's gateway; each finds '" + KEY
                 + "' free and claims it");
         table.say("the validation codes: " + String.join(", ", claims.race(KEY, RIVALS)));

@@ -154,7 +154,7 @@ final class ChainBuilder {
             }
             NameRestrictions.demandAllowed(certificate, below);
             if (place == Place.INTERMEDIATE && !certificate.isCa()) {
-                throw new RefusedException("no-authority", certificate + " is not a certificate authority");
+                throw new RefusedException("no-authority", certificate + " is not a CA certificate");
             }
             if (below.size() - 1 > certificate.extensions().pathLength()) {
                 throw new RefusedException(

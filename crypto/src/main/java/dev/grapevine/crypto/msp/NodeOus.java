@@ -76,7 +76,7 @@ record NodeOus(boolean enforced, Map<NodeRole, OrganizationalUnit> units) {
             if (!certifiers.isEmpty() && !certifiers.equals(own.certifiers())) {
                 throw new RefusedException(
                         "wrong-certifiers",
-                        "the MSP gives the unit " + own.name() + " to another authority than the certificate's issuer");
+                        "the MSP assigns the OU " + own.name() + " to a CA other than the certificate's issuer");
             }
             roles++;
         }

@@ -87,7 +87,7 @@ final class Rules {
     private static void demandSound(Certificate admin, Judged validity) throws RefusedException {
         Optional<Rejection> fault = validity.fault();
         if (fault.isPresent()) {
-            throw new RefusedException("unfit-admin", "admin " + admin + " is no valid member: " + fault.get());
+            throw new RefusedException("unfit-admin", "admin " + admin + " is not a valid member: " + fault.get());
         }
     }
 

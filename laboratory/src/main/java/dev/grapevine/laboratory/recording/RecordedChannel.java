@@ -62,7 +62,7 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
         try {
             this.privateData = new ReplayedPrivateData(name);
         } catch (IOException e) {
-            throw new CommandFailure("cannot keep the state of " + name, e);
+            throw new CommandFailure("cannot store the state of " + name, e);
         }
         this.store = privateData.store();
         this.indexes =

@@ -84,7 +84,8 @@ record SeekParser(
         }
         if (!header.getTlsCertHash().equals(clientCertificateHash)) {
             throw new RefusedSeek(
-                    Status.BAD_REQUEST, "the TLS certificate hash in the request is not that of the client's");
+                    Status.BAD_REQUEST,
+                    "the TLS certificate hash in the request does not match the client's certificate");
         }
     }
 

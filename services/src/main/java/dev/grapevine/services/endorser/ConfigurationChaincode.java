@@ -164,7 +164,7 @@ record ConfigurationChaincode(ServedChannels channels, ChannelAdministration adm
                 .configBlock()
                 .map(SystemChaincode::success)
                 .orElseGet(() -> error("cannot serve the configuration block. " + channel.beginning()
-                        + "; GetChannelConfig tells the configuration"));
+                        + "; GetChannelConfig returns the configuration"));
     }
 
     private Response ofChannel(UnpackedProposal proposal, ByteString name, Function<ServedChannel, Response> answer) {

@@ -138,7 +138,7 @@ class EndorserServiceTest {
                         + "] not available. Ledger bootstrapped from a snapshot. " + first);
         assertRefused(query("GetTransactionByID", text("new")), "no such transaction ID [new] in index");
         assertRefused(
-                call("reader", "cscc", text("GetConfigBlock"), text(RecordedLedger.NAME)), "GetChannelConfig tells");
+                call("reader", "cscc", text("GetConfigBlock"), text(RecordedLedger.NAME)), "GetChannelConfig returns");
     }
 
     @Test
