@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * A place in a chain from which somebody reads on. It never waits: at the end of the chain it says so, and the ledger's
- * {@code onHeight} tells when to ask again. One thread at a time.
+ * {@code onChange} tells when to ask again. One thread at a time.
  */
 public final class ChainCursor {
     private final Chain chain;

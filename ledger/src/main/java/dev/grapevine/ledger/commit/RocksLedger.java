@@ -27,8 +27,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +48,6 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final Meters.Gauge heightGauge;
     private final Meters.Gauge validatedHeight;
     private final Meters.Gauge validationStopped;
-    private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<ValidatedBlock>> validationListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -173,19 +170,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private void grow(Tip durable) {
         tip = durable;
         heightGauge.set((double) durable.height());
-        listeners.forEach(listener -> listener.accept(durable.height()));
         changeListeners.forEach(Runnable::run);
-    }
-
-    /**
-     * Tells {@code listener} on the loop each time a block has become durable, with the new height. To miss none, register
-     * first and read then.
-     *
-     * @return ends the subscription; may be called from any thread, as this method may
-     */
-    public Runnable onHeight(LongConsumer listener) {
-        listeners.add(listener);
-        return () -> listeners.remove(listener);
     }
 
     private void validated(List<ValidatedBlock> blocks) {
@@ -332,20 +317,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     @Override
     public void read(
             long first, long last, long maxBytes, BiConsumer<@Nullable List<ByteString>, @Nullable Throwable> done) {
-        ask(() -> chain.blocks(first, last, maxBytes), done);
-    }
-
-    /**
-     * Answers a question for which the disk is read.
-     *
-     * @param done told on the loop, with the answer or the failure
-     */
-    public <T> void ask(Supplier<T> question, BiConsumer<@Nullable T, @Nullable Throwable> done) {
         try {
             readers.execute(() -> {
                 try {
-                    T answer = question.get();
-                    loop.execute(() -> done.accept(answer, null));
+                    List<ByteString> blocks = chain.blocks(first, last, maxBytes);
+                    loop.execute(() -> done.accept(blocks, null));
                 } catch (RuntimeException e) {
                     loop.execute(() -> done.accept(null, e));
                 }

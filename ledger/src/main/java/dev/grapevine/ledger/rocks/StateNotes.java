@@ -4,11 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.store.Savepoint;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /** Single values about the world state. */
 public final class StateNotes {
@@ -42,15 +41,8 @@ public final class StateNotes {
 
     /** The chaincodes that have, or had, keys with metadata. */
     public static Set<ByteString> metadataUsers(RocksTables open) throws RocksDBException {
-        Set<ByteString> users = new HashSet<>();
-        try (RocksIterator notes = open.db().newIterator(open.of(Table.NOTES))) {
-            notes.seek(METADATA_USER.toByteArray());
-            while (notes.isValid() && ByteString.copyFrom(notes.key()).startsWith(METADATA_USER)) {
-                users.add(ByteString.copyFrom(notes.key()).substring(METADATA_USER.size()));
-                notes.next();
-            }
-            notes.status();
-        }
-        return users;
+        return TableRows.keys(open, Table.NOTES, METADATA_USER.toByteArray()).stream()
+                .map(key -> ByteString.copyFrom(key).substring(METADATA_USER.size()))
+                .collect(Collectors.toSet());
     }
 }

@@ -9,6 +9,7 @@ import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
@@ -24,7 +25,6 @@ import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +38,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
-import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -155,18 +154,9 @@ public final class RocksStateStore implements StateStore {
 
     @Override
     public List<Expiry> expiring(long block) {
-        return chain.use(open -> {
-            List<Expiry> due = new ArrayList<>();
-            try (RocksIterator expiries = open.db().newIterator(open.of(Table.EXPIRIES))) {
-                expiries.seek(Keys.number(block));
-                while (expiries.isValid() && Keys.number(expiries.key()) == block) {
-                    due.add(StateKeys.expiry(expiries.key()));
-                    expiries.next();
-                }
-                expiries.status();
-            }
-            return due;
-        });
+        return chain.use(open -> TableRows.keys(open, Table.EXPIRIES, Keys.number(block))).stream()
+                .map(StateKeys::expiry)
+                .toList();
     }
 
     /** Does something between two commits, so that the state is that after a certain block meanwhile. */

@@ -259,7 +259,7 @@ class RocksLedgerTest {
     void letsAReaderFollowTheChainAsItGrows() throws Exception {
         ChainCursor cursor = ledger.chain().from(0);
         CompletableFuture<Long> grown = new CompletableFuture<>();
-        ledger.onHeight(grown::complete);
+        ledger.onChange(() -> grown.complete(ledger.height()));
 
         assertThat(cursor.next()).isPresent();
         assertThat(cursor.next()).isEmpty();
