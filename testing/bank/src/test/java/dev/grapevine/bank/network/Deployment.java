@@ -59,6 +59,12 @@ final class Deployment {
         if (Grapevine.run(new PrintWriter(output, true), words) != 0) {
             throw new IOException(output.toString());
         }
-        return new ObjectMapper().readTree(output.toString()).path("package_id").asText();
+        // The output also has progress messages when the command is slow.
+        String json = output.toString()
+                .lines()
+                .filter(line -> line.startsWith("{"))
+                .findFirst()
+                .orElseThrow();
+        return new ObjectMapper().readTree(json).path("package_id").asText();
     }
 }
