@@ -2,6 +2,7 @@ package dev.grapevine.chaincode;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.simulator.DocumentState;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.EntryCursor;
 import dev.grapevine.ledger.state.Height;
@@ -14,6 +15,7 @@ import dev.grapevine.ledger.statedb.PrivateValues;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 record MemoryMoment(
         Function<Space, NavigableMap<ByteString, StateEntry>> spaces,
         PrivateValues privateValues,
+        Optional<DocumentState> documents,
         Object revision,
         Runnable whenClosed)
         implements LedgerMoment {

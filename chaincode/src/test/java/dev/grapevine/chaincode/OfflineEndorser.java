@@ -31,6 +31,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.definition.DefinitionKeys.Field;
+import dev.grapevine.ledger.simulator.DocumentState;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
@@ -85,6 +86,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     public Optional<Rejection> stranger = Optional.empty();
     public Optional<RuntimeException> readFault = Optional.empty();
     public PrivateValues privateValues = PrivateValues.NONE;
+    public Optional<DocumentState> documents = Optional.empty();
     public boolean hasState = true;
     public int openMoments;
 
@@ -269,7 +271,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
             throw new IllegalStateException("the state is being computed");
         }
         openMoments++;
-        return new MemoryMoment(this::keys, privateValues, revision, () -> openMoments--);
+        return new MemoryMoment(this::keys, privateValues, documents, revision, () -> openMoments--);
     }
 
     @Override

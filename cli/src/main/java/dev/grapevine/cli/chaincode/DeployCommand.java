@@ -44,6 +44,9 @@ final class DeployCommand implements Runnable {
     @Mixin
     private ServiceOptions service = new ServiceOptions();
 
+    @Mixin
+    private IndexFiles indexes = new IndexFiles();
+
     @Option(
             names = "--install-on",
             paramLabel = "HOST:PORT",
@@ -92,13 +95,13 @@ final class DeployCommand implements Runnable {
         node.output().remark("grapevine: warning: " + warning);
     }
 
-    /** Keeps the approved package unless an option changes the connection. */
+    /** Keeps the approved package unless an option changes the connection or the indexes. */
     private Packed pack(LifecycleClient lifecycle, Deployment deployment) {
         Optional<String> approved = deployment.approvedPackage();
         Optional<ByteString> installed = approved.flatMap(lifecycle::installedPackage);
         ServiceConnection before =
                 installed.map(file -> ServiceConnection.in(file, this::warn)).orElse(ServiceConnection.NONE);
-        if (service.isEmpty() && installed.isPresent()) {
+        if (service.isEmpty() && !indexes.isGiven() && installed.isPresent()) {
             return new Packed(approved.orElseThrow(), installed.get(), before, false);
         }
         ServiceConnection connection = service.applyTo(before);
@@ -112,7 +115,7 @@ final class DeployCommand implements Runnable {
             connection = connection.withAddress(LocalChaincode.freeAddress(node.address()));
         }
         String label = definition.name() + "_" + deployment.wanted().getVersion();
-        ByteString file = ServicePackage.of(label, connection.json());
+        ByteString file = ServicePackage.of(label, connection.json(), indexes.read(installed));
         String id = PackageId.of(label, file).text();
         boolean isNew = !approved.equals(Optional.of(id));
         if (approved.isPresent() && isNew) {

@@ -5,6 +5,7 @@ import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyChanges;
 import dev.grapevine.proto.state.KeyState;
 import dev.grapevine.proto.state.KeyStates;
+import dev.grapevine.proto.state.QueryResults;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
@@ -71,6 +72,21 @@ public final class StateClient {
                 return next;
             }
         };
+    }
+
+    /**
+     * A page of a rich query.
+     *
+     * @param collection null for the public keys
+     * @param bookmark that of the page before; empty for the first page
+     */
+    public QueryResults query(@Nullable String collection, String query, int pageSize, String bookmark) {
+        String size = Integer.toString(pageSize);
+        return PeerClient.parse(
+                collection == null
+                        ? ask("GetQueryResult", query, size, bookmark)
+                        : ask("GetPrivateDataQueryResult", collection, query, size, bookmark),
+                QueryResults.parser());
     }
 
     private List<KeyState> range(@Nullable String collection, String start, String end) {

@@ -23,12 +23,13 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             CompareCommand.class,
             MissingCommand.class,
+            QueryCommand.class,
             RebuildCommand.class,
             ReconcileCommand.class,
             ReplayCommand.class
         })
 public final class LedgerCommand {
-    private static final String COLLECTION = "Read the private data of this collection. Only for its members.";
+    static final String COLLECTION = "Read the data of this collection. Only for its members.";
 
     @Command(
             name = "get",
@@ -84,7 +85,7 @@ public final class LedgerCommand {
                 .forEachRemaining(key -> print(chaincode, key, KeyText.of(key.getKey()) + "\t")));
     }
 
-    private static void print(ChaincodeOptions chaincode, KeyState key, String before) {
+    static void print(ChaincodeOptions chaincode, KeyState key, String before) {
         ObjectNode json = Json.object().put("key", key.getKey());
         ValueText.put(json, "value", key.getValue())
                 .put("block", key.getBlock())

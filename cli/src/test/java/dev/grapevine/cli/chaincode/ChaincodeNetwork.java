@@ -18,6 +18,7 @@ import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.NetworkMaterial;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.server.Ports;
@@ -77,10 +78,16 @@ final class ChaincodeNetwork implements AutoCloseable {
     final Peer org2;
 
     private final Path folder;
+    private final StateDatabase database;
     private final NodeResources resources = NodeResources.create(2, 2);
     private final OrdererServer orderer;
 
     ChaincodeNetwork(Path folder) throws IOException {
+        this(folder, StateDatabase.LEVELDB);
+    }
+
+    ChaincodeNetwork(Path folder, StateDatabase database) throws IOException {
+        this.database = database;
         this.folder = folder;
         material = new NetworkMaterial(folder.resolve("crypto"));
 
@@ -233,7 +240,10 @@ final class ChaincodeNetwork implements AutoCloseable {
                             .withBootstrap(organisation == 1 ? org1.address : address))
                     .withElection(ElectionConfig.defaults().leading())
                     .withPrivateData(privateData);
-            running = GossipPeer.create(new PeerOptions(embedded.node(), settings, services), resources, meters);
+            running = GossipPeer.create(
+                    new PeerOptions(embedded.node(), settings, services.withStateDatabase(database)),
+                    resources,
+                    meters);
             running.start().join();
         }
 

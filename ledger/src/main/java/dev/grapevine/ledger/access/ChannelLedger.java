@@ -6,7 +6,10 @@ import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +60,9 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * <p>Safe from any thread.
  */
 public final class ChannelLedger {
+    /** No result is added to a page of this size. */
+    static final long PAGE_BYTES = 2 << 20;
+
     private final RocksLedger ledger;
     private final Executor readers;
     private final TransactionWatch watch;
@@ -114,19 +120,58 @@ public final class ChannelLedger {
 
     /**
      * Consecutive keys of a collection, as {@link #range} gives public ones. Keys whose values this peer lacks are left out, since it knows only
-     * their hashes. Each call reads the whole collection.
+     * their hashes; values that are being pulled are waited for for two seconds.
      */
     public CompletableFuture<List<PrivateKeyValue>> rangePrivate(
             String chaincode, String collection, String start, String end, int limit) {
+        return rangePrivate(chaincode, collection, start, end, limit, Long.MAX_VALUE);
+    }
+
+    /** The same with a limit of size: no key is added once the keys and values have {@code maxBytes}. */
+    public CompletableFuture<List<PrivateKeyValue>> rangePrivate(
+            String chaincode, String collection, String start, String end, int limit, long maxBytes) {
         Space space = space(chaincode, collection);
-        return ask(() -> PrivateRead.of(ledger, space)
-                .range(space, ByteString.copyFromUtf8(start), ByteString.copyFromUtf8(end), limit, Long.MAX_VALUE)
-                .stream()
-                .map(found -> new PrivateKeyValue(
-                        found.key().toStringUtf8(),
-                        found.entry().value(),
-                        found.entry().version()))
-                .toList());
+        return MomentTask.start(() -> momentWith(space), readers, (moment, timeIsUp) -> {
+            try (KeyCursor keys =
+                    moment.scanPrivate(space, ByteString.copyFromUtf8(start), ByteString.copyFromUtf8(end))) {
+                return keys.take(limit, maxBytes).stream()
+                        .map(found -> new PrivateKeyValue(
+                                found.key().toStringUtf8(),
+                                found.entry().value(),
+                                found.entry().version()))
+                        .toList();
+            }
+        });
+    }
+
+    /**
+     * A page of a rich query over the keys of a chaincode, as chaincode gets it. A page also ends once its results have 2 MiB. The future fails
+     * with an {@link IllegalArgumentException} if the query is invalid, and with an {@link IllegalStateException} unless the peer's state
+     * database is CouchDB. A query without an index reads all keys; complete or cancel the future to stop it.
+     *
+     * @param query in CouchDB's Mango language, such as {@code {"selector": {"owner": "tom"}}}
+     * @param bookmark that of the page before; empty for the first page
+     */
+    public CompletableFuture<QueryPage<KeyValue>> query(String chaincode, String query, int pageSize, String bookmark) {
+        return MomentTask.start(
+                ledger::moment,
+                readers,
+                new PageRead<>(Space.ofPublic(chaincode), query, pageSize, bookmark, KeyValue::new));
+    }
+
+    /** As {@link #query}, over the values of a collection that this peer has. */
+    public CompletableFuture<QueryPage<PrivateKeyValue>> queryPrivate(
+            String chaincode, String collection, String query, int pageSize, String bookmark) {
+        Space space = space(chaincode, collection);
+        return MomentTask.start(
+                () -> momentWith(space),
+                readers,
+                new PageRead<>(space, query, pageSize, bookmark, PrivateKeyValue::new));
+    }
+
+    private LedgerMoment momentWith(Space collection) {
+        ChannelPrivateData unused = PrivateRead.of(ledger, collection);
+        return ledger.moment();
     }
 
     private static Space space(String chaincode, String collection) {

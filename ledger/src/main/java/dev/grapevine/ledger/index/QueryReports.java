@@ -4,7 +4,6 @@ import dev.grapevine.ledger.query.QueryExecution;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -35,7 +34,7 @@ final class QueryReports {
 
     void report(Space space, QueryExecution execution) {
         String chaincode = space.namespace().toStringUtf8();
-        String access = execution.access().name().toLowerCase(Locale.ROOT);
+        String access = execution.access().word();
         String[] labels = {"channel", channel.name(), "chaincode", chaincode, "access", access};
         meters.counter("ledger_queries", labels).increment();
         meters.counter("ledger_query_documents_read", labels).add(execution.documentsRead());

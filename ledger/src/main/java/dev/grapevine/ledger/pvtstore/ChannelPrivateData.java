@@ -15,11 +15,8 @@ import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.ledger.state.KeyCursor;
-import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.statedb.StateSnapshot;
 import dev.grapevine.proto.Verdict;
@@ -220,15 +217,6 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
     public Optional<StateEntry> value(Space collection, ByteString key) {
         try (StateSnapshot snapshot = tables.state.snapshot()) {
             return new StoredPrivateValues(tables, snapshot).stored(collection, key);
-        }
-    }
-
-    /** Consecutive keys whose values are here, as {@link ChannelState#range} gives public keys. Reads the whole collection. */
-    public List<KeyedEntry> range(Space collection, ByteString start, ByteString end, int limit, long maxBytes) {
-        try (StateSnapshot snapshot = tables.state.snapshot();
-                KeyCursor keys =
-                        new PrivateRange(new StoredPrivateValues(tables, snapshot), snapshot, collection, start, end)) {
-            return keys.take(limit, maxBytes);
         }
     }
 

@@ -83,7 +83,8 @@ final class Planner {
             return IndexDefinition.PRIMARY;
         }
         throw QueryException.badRequest(
-                "no_usable_index", "No index exists for this sort, try indexing by the sort fields.");
+                        "no_usable_index", "No index exists for this sort, try indexing by the sort fields.")
+                .withRemedy(betterIndex(null));
     }
 
     private static boolean boundsId(Condition condition) {

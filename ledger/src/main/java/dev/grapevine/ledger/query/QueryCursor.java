@@ -170,6 +170,11 @@ public final class QueryCursor implements AutoCloseable {
     /** Where the next page begins. No result can be taken afterwards. */
     public String bookmark() {
         finishBatch(() -> false);
+        return position();
+    }
+
+    /** The bookmark of the result that was just taken, whether or not its batch has ended. */
+    public String position() {
         if (matches == null) {
             return "";
         }
@@ -195,11 +200,6 @@ public final class QueryCursor implements AutoCloseable {
                 results,
                 matches == null ? Optional.empty() : planner.betterIndex(index),
                 !query.wantedIndex.isEmpty() && !planner.isWanted(index));
-    }
-
-    /** The definition of an index for a query that fails because no index has its order; empty if the query has no sort. */
-    public static Optional<String> indexForSort(Query query) {
-        return query.sort.paths().isEmpty() ? Optional.empty() : new Planner(query).betterIndex(null);
     }
 
     @Override

@@ -1,21 +1,26 @@
 package dev.grapevine.ledger.query;
 
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** A query or an index definition is refused. Where CouchDB refuses it too, the message is the one that a Go peer passes on. */
 public final class QueryException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final String reason;
     private final boolean ofCouchDb;
+    private final @Nullable String remedy;
 
-    private QueryException(String message, String reason, boolean ofCouchDb) {
+    private QueryException(String message, String reason, boolean ofCouchDb, @Nullable String remedy) {
         super(message, null, false, false);
         this.reason = reason;
         this.ofCouchDb = ofCouchDb;
+        this.remedy = remedy;
     }
 
     /** A refusal that does not come from CouchDB: the text is no JSON, or it exceeds a limit of this peer. */
     public QueryException(String message) {
-        this(message, message, false);
+        this(message, message, false, null);
     }
 
     /** CouchDB's response with status 400. */
@@ -32,7 +37,18 @@ public final class QueryException extends RuntimeException {
         return new QueryException(
                 "error handling CouchDB request. Error:" + error + ",  Status Code:" + status + ",  Reason:" + reason,
                 reason,
-                true);
+                true,
+                null);
+    }
+
+    /** The same refusal, with the definition of an index that would prevent it. */
+    QueryException withRemedy(Optional<String> index) {
+        return new QueryException(String.valueOf(getMessage()), reason, ofCouchDb, index.orElse(null));
+    }
+
+    /** The definition of an index with which the query would succeed. */
+    public Optional<String> remedy() {
+        return Optional.ofNullable(remedy);
     }
 
     /** The cause alone, for a person. */

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.query;
 
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,11 @@ public record QueryExecution(
         /** All documents were read and the matches sorted, because the index is still being built. */
         SORTED_SCAN,
         /** Nothing was read, because the selector contradicts itself. */
-        NONE
+        NONE;
+
+        /** The name in metrics and in the output of commands. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 }

@@ -40,7 +40,8 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
             "unknown function; the functions are GetState CHAINCODE KEY, GetStateByRange CHAINCODE"
                     + " START END, GetHistoryForKey CHAINCODE KEY, GetPrivateData, GetPrivateDataEntry and"
                     + " GetPrivateDataHash CHAINCODE COLLECTION KEY, and GetPrivateDataByRange CHAINCODE"
-                    + " COLLECTION START END";
+                    + " COLLECTION START END; with CouchDB also GetQueryResult CHAINCODE QUERY PAGESIZE"
+                    + " BOOKMARK and GetPrivateDataQueryResult CHAINCODE COLLECTION QUERY PAGESIZE BOOKMARK";
     /** Most keys or changes in an answer. */
     private static final int LIMIT = 1000;
     /** No more is added to an answer of so many bytes: clients refuse 4 MiB. */
@@ -59,10 +60,15 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
             return completedFuture(error("access denied for [" + function + "][" + proposal.channel() + "]: ["
                     + refusal.get().detail() + "]"));
         }
+        List<ByteString> arguments = proposal.arguments();
+        if (function.equals("GetQueryResult") && arguments.size() == 5) {
+            return respond(QueryPages.read(
+                    channel.get().readable(), Space.ofPublic(arguments.get(1)), arguments.subList(2, 5)));
+        }
         try {
             return function.startsWith("GetPrivateData")
-                    ? queryPrivate(function, channel.get(), proposal.arguments(), proposal.creator())
-                    : completedFuture(query(function, channel.get(), proposal.arguments()));
+                    ? queryPrivate(function, channel.get(), arguments, proposal.creator())
+                    : completedFuture(query(function, channel.get(), arguments));
         } catch (IllegalStateException noState) {
             return completedFuture(error(String.valueOf(noState.getMessage())));
         }
@@ -89,7 +95,12 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     /** No chaincode is there to decide who may read, so values go to members of the collection only, whatever {@code memberOnlyRead} says. */
     private static CompletableFuture<Response> queryPrivate(
             String function, ServedChannel channel, List<ByteString> arguments, SignedData caller) {
-        if (arguments.size() != (function.equals("GetPrivateDataByRange") ? 5 : 4)) {
+        int expected = switch (function) {
+            case "GetPrivateDataQueryResult" -> 6;
+            case "GetPrivateDataByRange" -> 5;
+            default -> 4;
+        };
+        if (arguments.size() != expected) {
             return completedFuture(error(FUNCTIONS));
         }
         Space collection = new Space(arguments.get(1), arguments.get(2));
@@ -123,9 +134,9 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
                         collection,
                         key,
                         found -> keys(found.stream().toList()).toByteString());
-            case "GetPrivateDataByRange" ->
-                completedFuture(success(keys(data.range(collection, key, arguments.get(4), LIMIT, MAX_BYTES))
-                        .toByteString()));
+            case "GetPrivateDataByRange" -> range(channel, collection, key, arguments.get(4));
+            case "GetPrivateDataQueryResult" ->
+                respond(QueryPages.read(channel.readable(), collection, arguments.subList(3, 6)));
             default -> completedFuture(error(FUNCTIONS));
         };
     }
@@ -136,16 +147,39 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
             Space collection,
             ByteString key,
             Function<Optional<KeyedEntry>, ByteString> payload) {
-        return channel.readable()
+        return respond(channel.readable()
                 .getPrivate(
                         collection.namespace().toStringUtf8(),
                         collection.collection().toStringUtf8(),
                         key.toStringUtf8())
-                .thenApply(value -> success(payload.apply(value.map(found ->
-                        new KeyedEntry(key, new StateEntry(found.value(), ByteString.EMPTY, found.version()))))))
-                .exceptionallyCompose(failure -> failure.getCause() instanceof IllegalStateException lacking
-                        ? completedFuture(error(String.valueOf(lacking.getMessage())))
-                        : CompletableFuture.failedFuture(failure));
+                .thenApply(value -> payload.apply(value.map(found ->
+                        new KeyedEntry(key, new StateEntry(found.value(), ByteString.EMPTY, found.version()))))));
+    }
+
+    private static CompletableFuture<Response> range(
+            ServedChannel channel, Space collection, ByteString start, ByteString end) {
+        return respond(channel.readable()
+                .rangePrivate(
+                        collection.namespace().toStringUtf8(),
+                        collection.collection().toStringUtf8(),
+                        start.toStringUtf8(),
+                        end.toStringUtf8(),
+                        LIMIT,
+                        MAX_BYTES)
+                .thenApply(keys -> KeyStates.newBuilder()
+                        .addAllKeys(keys.stream().map(QueryPages::state).toList())
+                        .build()
+                        .toByteString()));
+    }
+
+    /** An invalid query, and a state or a value that this peer lacks, are errors of the chaincode; anything else fails the call. */
+    private static CompletableFuture<Response> respond(CompletableFuture<ByteString> payload) {
+        return payload.thenApply(bytes -> success(bytes)).exceptionallyCompose(failure -> {
+            Throwable cause = failure.getCause();
+            return cause instanceof IllegalStateException || cause instanceof IllegalArgumentException
+                    ? completedFuture(error(String.valueOf(cause.getMessage())))
+                    : CompletableFuture.failedFuture(failure);
+        });
     }
 
     private static KeyStates keys(List<KeyedEntry> entries) {

@@ -1,0 +1,92 @@
+package dev.grapevine.ledger.access;
+
+import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.simulator.RetryLaterException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A read of one moment of the ledger that may take long or wait for private data. It runs in short turns on a shared pool, and stops once its
+ * future is done, as after a timeout or a cancellation.
+ */
+final class MomentTask<T> {
+    private static final Duration TURN = Duration.ofMillis(10);
+
+    /** The work, which is called again for every turn. */
+    interface Work<T> {
+        /** Returns null if the time is up first. */
+        @Nullable
+        T resume(LedgerMoment moment, BooleanSupplier timeIsUp);
+
+        /** Releases what the work holds between turns. */
+        default void close() {
+            // Most work holds nothing.
+        }
+    }
+
+    private final Supplier<LedgerMoment> moments;
+    private final Executor readers;
+    private final Work<T> work;
+    private final CompletableFuture<T> result = new CompletableFuture<>();
+    private @Nullable LedgerMoment moment;
+
+    private MomentTask(Supplier<LedgerMoment> moments, Executor readers, Work<T> work) {
+        this.moments = moments;
+        this.readers = readers;
+        this.work = work;
+    }
+
+    static <T> CompletableFuture<T> start(Supplier<LedgerMoment> moments, Executor readers, Work<T> work) {
+        MomentTask<T> task = new MomentTask<>(moments, readers, work);
+        task.schedule();
+        return task.result;
+    }
+
+    private void schedule() {
+        try {
+            readers.execute(this::turn);
+        } catch (RejectedExecutionException stopping) {
+            fail(stopping);
+        }
+    }
+
+    private void turn() {
+        if (result.isDone()) {
+            release();
+            return;
+        }
+        long end = System.nanoTime() + TURN.toNanos();
+        try {
+            moment = moment == null ? moments.get() : moment;
+            T answer = work.resume(moment, () -> System.nanoTime() - end > 0);
+            if (answer == null) {
+                schedule();
+            } else {
+                release();
+                result.complete(answer);
+            }
+        } catch (RetryLaterException e) {
+            CompletableFuture<?> unused = e.ready().whenComplete((ready, failure) -> schedule());
+        } catch (RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    private void fail(RuntimeException failure) {
+        release();
+        result.completeExceptionally(failure);
+    }
+
+    private void release() {
+        work.close();
+        if (moment != null) {
+            moment.close();
+            moment = null;
+        }
+    }
+}

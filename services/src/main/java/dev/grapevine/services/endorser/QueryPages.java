@@ -1,0 +1,88 @@
+package dev.grapevine.services.endorser;
+
+import com.google.common.primitives.Ints;
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.access.PrivateKeyValue;
+import dev.grapevine.ledger.access.QueryPage;
+import dev.grapevine.ledger.query.QueryExecution;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.proto.state.KeyState;
+import dev.grapevine.proto.state.QueryResults;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/** The rich queries of the {@link StateChaincode}. */
+final class QueryPages {
+    private static final int MAX_PAGE = 1000;
+
+    /** As long as Fabric gives a chaincode by default. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private QueryPages() {}
+
+    /**
+     * Reads a page.
+     *
+     * @param arguments the query, the page size and the bookmark
+     * @return fails with an {@link IllegalArgumentException} or an {@link IllegalStateException} whose message is for the client
+     */
+    static CompletableFuture<ByteString> read(ChannelLedger ledger, Space space, List<ByteString> arguments) {
+        String chaincode = space.namespace().toStringUtf8();
+        String query = arguments.get(0).toStringUtf8();
+        Integer size = Ints.tryParse(arguments.get(1).toStringUtf8());
+        String bookmark = arguments.get(2).toStringUtf8();
+        if (size == null || size < 1 || size > MAX_PAGE) {
+            return CompletableFuture.failedFuture(
+                    new IllegalArgumentException("the page size must be a number from 1 to " + MAX_PAGE));
+        }
+        return space.isPublic()
+                ? message(
+                        ledger.query(chaincode, query, size, bookmark),
+                        found -> state(found.key(), found.value(), found.version()))
+                : message(
+                        ledger.queryPrivate(chaincode, space.collection().toStringUtf8(), query, size, bookmark),
+                        QueryPages::state);
+    }
+
+    static KeyState state(PrivateKeyValue found) {
+        return state(found.key(), found.value(), found.version());
+    }
+
+    private static KeyState state(String key, ByteString value, Height version) {
+        return KeyState.newBuilder()
+                .setKey(key)
+                .setValue(value)
+                .setBlock(version.block())
+                .setTransaction(version.transaction())
+                .build();
+    }
+
+    private static <T> CompletableFuture<ByteString> message(
+            CompletableFuture<QueryPage<T>> read, Function<T, KeyState> state) {
+        return read.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure instanceof TimeoutException
+                                ? new IllegalStateException("the query has not found a page within "
+                                        + TIMEOUT.toSeconds() + " s; it needs an index")
+                                : failure))
+                .thenApply(page -> {
+                    QueryExecution execution = page.execution();
+                    return QueryResults.newBuilder()
+                            .addAllKeys(page.results().stream().map(state).toList())
+                            .setBookmark(page.bookmark())
+                            .setIndex(execution.index())
+                            .setAccess(execution.access().word())
+                            .setDocumentsRead(execution.documentsRead())
+                            .setBetterIndex(execution.betterIndex().orElse(""))
+                            .setUseIndexIgnored(execution.ignoresUseIndex())
+                            .build()
+                            .toByteString();
+                });
+    }
+}
