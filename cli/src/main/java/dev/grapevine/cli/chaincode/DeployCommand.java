@@ -24,9 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "deploy",
         description = {
-            "Have a chaincode that runs as a service take effect in a channel: pack its address, install that on the"
-                    + " peer, approve the definition for the caller's organisation, and commit it once enough have"
-                    + " approved.",
+            "Deploy a chaincode that runs as a service: package its address, install the package on" + " the peer, approve the definition for the caller's organisation, and commit it once" + " enough organisations have approved.",
             "Each organisation runs this command; run again, it does only what is left. Options that are left out keep"
                     + " their values, and a changed definition becomes the next one. Only for administrators of the peer's organisation."
         },
@@ -51,7 +49,7 @@ final class DeployCommand implements Runnable {
             names = "--install-on",
             paramLabel = "HOST:PORT",
             split = ",",
-            description = "Further peers of the organisation that are to run the chaincode.")
+            description = "Further peers of the organisation on which to install the package.")
     private List<String> others = new ArrayList<>();
 
     @Mixin
