@@ -169,7 +169,7 @@ final class DynamicElection implements Election {
         boolean stands = wanted == Phase.PROPOSING || wanted == Phase.LEADING;
         Phase next = stands && !view.isValid() ? Phase.FOLLOWING : wanted;
         if (next != phase) {
-            log.debug("{} after {}", next, phase);
+            log.debug("Election phase changed: to={} from={}", next, phase);
         }
         phase = next;
         switch (next) {

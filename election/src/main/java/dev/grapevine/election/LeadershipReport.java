@@ -29,8 +29,8 @@ final class LeadershipReport {
         leader = now;
         gauge.set(now ? 1 : 0);
         log.info(
-                "{} channel {}",
-                now ? "Became the organisation's leader in" : "No longer the organisation's leader in",
+                "{}: channel={}",
+                now ? "Became the organisation's leader" : "No longer the organisation's leader",
                 channel);
         listener.accept(now);
     }

@@ -99,7 +99,7 @@ final class OrderingChannel {
         } catch (IOException e) {
             // No client has seen the block, and the next one replaces whatever is on the disk under its number.
             String why = "channel " + chain.rules().channel() + " cannot be written: " + e.getMessage();
-            log.error(why, e);
+            log.error("Cannot store a block: channel={}", chain.rules().channel(), e);
             answer = unavailable(why);
         }
         for (PendingEnvelope transaction : batch) {

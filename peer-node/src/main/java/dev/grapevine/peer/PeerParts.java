@@ -157,7 +157,7 @@ final class PeerParts implements NodeParts {
         runtime.loop().every(OPENING, channels::openMissing);
         runtime.loop().every(HostedChaincodes.REVIEW, chaincodes::review);
         log.info(
-                "channels: {}",
+                "Opened channels: {}",
                 channels.open().names().isEmpty() ? "none yet" : channels.open().names());
     }
 

@@ -24,7 +24,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "deploy",
         description = {
-            "Deploy a chaincode that runs as a service: package its address, install the package on" + " the peer, approve the definition for the caller's organisation, and commit it once" + " enough organisations have approved.",
+            "Deploy a chaincode that runs as a service: package its address, install the package on"
+                    + " the peer, approve the definition for the caller's organisation, and commit it once"
+                    + " enough organisations have approved.",
             "Each organisation runs this command; run again, it does only what is left. Options that are left out keep"
                     + " their values, and a changed definition becomes the next one. Only for administrators of the peer's organisation."
         },

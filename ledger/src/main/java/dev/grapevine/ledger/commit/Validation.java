@@ -281,7 +281,7 @@ final class Validation implements BlockWriter {
         }
         if (block.number() % PROGRESS == 0) {
             LOG.info(
-                    "Validating stored blocks: block={} channel={} height={}", block.number(), channel, chain.height());
+                    "Validated a stored block: block={} channel={} height={}", block.number(), channel, chain.height());
         }
         return block.block().getSerializedSize();
     }

@@ -56,7 +56,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
                             Printable.reason(e));
                 } else {
                     failed.put(channel, "the Go peer's ledger cannot be taken over: " + Printable.reason(e));
-                    LOG.error("channel {}: {}", channel, failed.get(channel));
+                    LOG.error("Takeover failed: channel={} reason={}", channel, failed.get(channel));
                 }
             }
         }

@@ -59,7 +59,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         try {
             return pages.answer(method, path, body);
         } catch (RuntimeException e) {
-            LOG.warn("{} {} failed", method, path, e);
+            LOG.warn("Operations request failed: {} {}", method, path, e);
             return Reply.json(500, "error", "the request failed: " + e);
         }
     }
