@@ -34,6 +34,7 @@ import dev.grapevine.bank.operations.Operation;
 import dev.grapevine.bank.operations.Purge;
 import dev.grapevine.bank.operations.RangeSum;
 import dev.grapevine.bank.operations.Resubmit;
+import dev.grapevine.bank.operations.RichQuerySum;
 import dev.grapevine.bank.operations.StateQuery;
 import dev.grapevine.bank.operations.TakeSnapshot;
 import dev.grapevine.bank.operations.Transfer;
@@ -52,6 +53,8 @@ final class Catalogue {
                 new Weighted(10, new Transfer(Book.PRIVATE)),
                 new Weighted(3, new RangeSum(Book.PUBLIC)),
                 new Weighted(3, new RangeSum(Book.PRIVATE)),
+                new Weighted(2, new RichQuerySum(Book.PUBLIC)),
+                new Weighted(2, new RichQuerySum(Book.PRIVATE)),
                 new Weighted(4, new CallBetweenChaincodes()),
                 new Weighted(3, new StateQuery()),
                 new Weighted(3, new HistoryQuery()),

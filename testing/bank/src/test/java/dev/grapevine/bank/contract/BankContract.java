@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.hyperledger.fabric.shim.Chaincode;
 import org.hyperledger.fabric.shim.ChaincodeStub;
 import org.hyperledger.fabric.shim.ledger.KeyModification;
@@ -43,6 +45,7 @@ public final class BankContract {
                         arguments.get(2),
                         Long.parseLong(arguments.get(3)));
             case "balances" -> balances(Book.valueOf(arguments.get(0)), arguments.get(1));
+            case "statements" -> statements(Book.valueOf(arguments.get(0)), arguments.get(1));
             case "history" -> history(arguments.get(0));
             case "read" -> read(Book.valueOf(arguments.get(0)), arguments.get(1));
             case "store" -> store(arguments.get(0), arguments.get(1));
@@ -79,6 +82,23 @@ public final class BankContract {
         return String.join(" ", balances);
     }
 
+    /**
+     * As {@link #balances}, with a rich query that reads the statements in the order of their balances. A stale or missing index entry shows as
+     * a balance too many or too few.
+     */
+    private String statements(Book book, String gate) {
+        String query = "{\"selector\": {}, \"sort\": [{\"balance\": \"desc\"}]}";
+        Iterable<KeyValue> statements =
+                book == Book.PUBLIC ? stub.getQueryResult(query) : stub.getPrivateDataQueryResult(COLLECTION, query);
+        Gate.pass(gate);
+        Map<String, String> balances = new TreeMap<>();
+        statements.forEach(statement -> balances.merge(
+                statement.getKey(),
+                statement.getStringValue().replaceAll("[^-\\d]", ""),
+                (one, other) -> one + " " + other));
+        return String.join(" ", balances.values());
+    }
+
     private String history(String key) {
         List<String> transactionIds = new ArrayList<>();
         Iterator<KeyModification> changes = stub.getHistoryForKey(key).iterator();
@@ -110,8 +130,13 @@ public final class BankContract {
         return book == Book.PUBLIC ? stub.getStringState(key) : stub.getPrivateDataUTF8(COLLECTION, key);
     }
 
+    /** Each account has a statement, which is its balance as a document. */
     private void write(Book book, String key, long balance) {
-        byte[] value = Long.toString(balance).getBytes(UTF_8);
+        write(book, key, Long.toString(balance).getBytes(UTF_8));
+        write(book, "statement of " + key, ("{\"balance\":" + balance + "}").getBytes(UTF_8));
+    }
+
+    private void write(Book book, String key, byte[] value) {
         if (book == Book.PUBLIC) {
             stub.putState(key, value);
         } else {

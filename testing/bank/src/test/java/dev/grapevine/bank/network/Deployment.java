@@ -23,10 +23,22 @@ final class Deployment {
         [{"name": "%s", "policy": "OR('Org1MSP.member','Org2MSP.member')", "requiredPeerCount": 1, "maxPeerCount": 1}]
         """.formatted(BankContract.COLLECTION);
 
+    private static final String INDEX = """
+        {"index": {"fields": ["balance"]}, "ddoc": "statements", "name": "balance"}
+        """;
+
     private final Path collections;
+    private final Path indexes;
 
     Deployment(Path directory) throws IOException {
         this.collections = Files.writeString(directory.resolve("collections.json"), COLLECTIONS);
+        this.indexes = directory.resolve("META-INF");
+        for (String place : List.of("indexes", "collections/" + BankContract.COLLECTION + "/indexes")) {
+            Files.writeString(
+                    Files.createDirectories(indexes.resolve("statedb/couchdb/" + place))
+                            .resolve("balance.json"),
+                    INDEX);
+        }
     }
 
     /**
@@ -49,6 +61,7 @@ final class Deployment {
                 "--msp-id=" + founder.organisation().mspId()));
         if (chaincode.equals(BankContract.BANK)) {
             words.add("--collections=" + collections);
+            words.add("--indexes=" + indexes);
         }
         String packageId = Await.result("deploying " + chaincode + " on " + peer, () -> run(words));
         Await.success("starting " + chaincode + " for " + peer, () -> peer.serve(chaincode, packageId));

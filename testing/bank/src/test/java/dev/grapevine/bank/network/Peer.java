@@ -63,6 +63,7 @@ public final class Peer implements AutoCloseable {
             requestStateInfoInterval: 1s
             state: {enabled: true, checkInterval: 2s}
           deliveryclient: {reConnectBackoffThreshold: 2s}
+        ledger: {state: {stateDatabase: CouchDB}}
         chaincode: {executetimeout: %8$ds}
         operations: {listenAddress: "%9$s"}
         """;

@@ -7,6 +7,7 @@ import dev.grapevine.bank.network.Call;
 import dev.grapevine.bank.network.Peer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.client.GatewayException;
@@ -21,11 +22,17 @@ public record RangeSum(Book book) implements Operation {
 
     @Override
     public void run(Peer peer, RandomGenerator random) throws GatewayException {
+        duringTransfer(peer, book, random, gate -> Call.balances(book, gate));
+    }
+
+    /** @param query makes the call that returns all balances, and that waits at the named gate */
+    static void duringTransfer(Peer peer, Book book, RandomGenerator random, Function<String, Call> query)
+            throws GatewayException {
         Transaction transfer = peer.client()
                 .endorse(Call.transfer(book, random.nextInt(THIRD), Book.ACCOUNTS - 1 - random.nextInt(THIRD), 1));
         CompletableFuture<Void> sum;
         try (Gate gate = new Gate()) {
-            sum = start(peer, book, Call.balances(book, gate.name()));
+            sum = start(peer, book, query.apply(gate.name()));
             gate.awaitArrivalOf(sum);
             gate.releaseAfter(LONGEST_HOLD);
             peer.client().commit(transfer);
