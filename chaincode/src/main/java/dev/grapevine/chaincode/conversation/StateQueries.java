@@ -2,6 +2,7 @@ package dev.grapevine.chaincode.conversation;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.PrivateAccess.Use;
+import dev.grapevine.ledger.query.Query;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RangeScan;
 import dev.grapevine.ledger.simulator.RetryLaterException;
@@ -93,7 +94,16 @@ final class StateQueries implements AutoCloseable {
                 close(id);
                 yield timeIsUp -> QueryResponse.newBuilder().setId(id).build().toByteString();
             }
-            case GET_QUERY_RESULT -> richQuery(StateRequests.parse(payload, GetQueryResult.getDefaultInstance()));
+            case GET_QUERY_RESULT -> {
+                GetQueryResult request = StateRequests.parse(payload, GetQueryResult.getDefaultInstance());
+                // Afterwards, the open query is charged for what it holds.
+                long parsing = memory.charge(Query.memoryFor(request.getQueryBytes()));
+                try {
+                    yield richQuery(request);
+                } finally {
+                    memory.refund(parsing);
+                }
+            }
             default -> throw new EndorsementException("no such request: " + type);
         };
     }

@@ -55,6 +55,24 @@ class LongScanTest implements DocumentState, Documents {
         assertThat(peer.memory.total()).isZero();
     }
 
+    @Test
+    void aLargeQueryIsChargedToItsChaincodeBeforeItIsParsed() {
+        OfflineEndorser small = new OfflineEndorser(16 << 20);
+        ChaincodeStream shop = small.deploy("shop", "escc");
+        small.documents = Optional.of(this);
+        CompletableFuture<Answer> answer = small.propose(proposal("shop"));
+        ByteString query = json("{'selector':{'v':{'$in':[" + "2,".repeat(400_000) + "2]}}}");
+
+        shop.receive(message(
+                "shop",
+                ChaincodeMessage.Type.GET_QUERY_RESULT,
+                GetQueryResult.newBuilder().setQueryBytes(query).build()));
+        small.work();
+
+        assertThat(answer.join().response().getMessage()).contains("memory");
+        assertThat(read).isZero();
+    }
+
     /** The transaction times out in the middle of the scan. */
     @Override
     public KeyCursor all() {

@@ -17,7 +17,6 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +39,8 @@ public final class ChannelIndexes implements AutoCloseable {
     private final Meters.Gauge building;
     private final AtomicBoolean changed = new AtomicBoolean();
     private volatile boolean closed;
+    /** Every query repeats a failed build, and only the first failure is logged. */
+    private volatile boolean failing;
 
     /**
      * Registers with a state, behind the participant that reports private values. Indexes that exist are maintained whatever the state database
@@ -80,11 +81,6 @@ public final class ChannelIndexes implements AutoCloseable {
         return catalog;
     }
 
-    /** Completes once the builds that were asked for until now have ended. */
-    public CompletableFuture<Void> built() {
-        return CompletableFuture.runAsync(() -> {}, builds);
-    }
-
     private void build() {
         if (!changed.getAndSet(true)) {
             builds.execute(this::work);
@@ -100,12 +96,14 @@ public final class ChannelIndexes implements AutoCloseable {
                 List<StoredIndex> incomplete = builder.incomplete();
                 building.set(incomplete.size());
                 if (incomplete.isEmpty()) {
+                    failing = false;
                     return;
                 }
                 builder.buildSlice(incomplete.get(0));
             }
         } catch (RuntimeException e) {
-            if (!closed) {
+            if (!closed && !failing) {
+                failing = true;
                 LOG.warn("Index build failed; the next query that needs the index resumes it: channel={}", channel, e);
             }
         }

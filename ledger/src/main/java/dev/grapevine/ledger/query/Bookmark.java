@@ -26,7 +26,7 @@ record Bookmark(Json key, String id) {
     private static final int COMPRESSION_HEADER = 1 + Integer.BYTES;
 
     /** The most that a bookmark may unpack to. */
-    private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 17;
 
     String encode() {
         TermWriter term = new TermWriter();
@@ -60,7 +60,7 @@ record Bookmark(Json key, String id) {
     /** @throws QueryException if the text is no bookmark */
     static Bookmark decode(String text) {
         try {
-            TermReader.require(text.indexOf('=') < 0);
+            TermReader.require(text.indexOf('=') < 0 && text.length() <= 2 * MAX_BYTES);
             ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
             TermReader.require(bytes.get() == (byte) TermWriter.VERSION && bytes.remaining() > COMPRESSION_HEADER);
             Map<String, Json> properties =

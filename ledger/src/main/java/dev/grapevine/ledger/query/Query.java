@@ -14,6 +14,10 @@ public final class Query {
     public static final String MALFORMED = "the query is not a JSON object";
 
     private static final int MAX_BYTES = 1 << 20;
+
+    /** A parsed query can take about this many times the size of its text. */
+    private static final int GROWTH = 20;
+
     private static final List<String> FLAGS = List.of("conflicts", "update", "stable", "execution_stats");
     private static final Set<String> OTHER_MEMBERS =
             Set.of("selector", "use_index", "bookmark", "limit", "skip", "sort", "fields", "partition", "r", "stale");
@@ -28,8 +32,10 @@ public final class Query {
     final SortOrder sort;
     final @Nullable Projection projection;
     final boolean partitioned;
+    final int heldBytes;
 
-    private Query(Json.Members query, String givenBookmark) {
+    private Query(Json.Members query, String givenBookmark, int heldBytes) {
+        this.heldBytes = heldBytes;
         Json selectorJson = query.get("selector");
         if (selectorJson == null) {
             throw QueryException.badRequest("missing_required_key", "Missing required key: selector");
@@ -74,7 +80,12 @@ public final class Query {
         if (reader.hasOverflow()) {
             throw QueryException.badRequest("bad_request", "invalid UTF-8 JSON");
         }
-        return new Query(query, bookmark);
+        return new Query(query, bookmark, memoryFor(text));
+    }
+
+    /** The memory that parsing a text can take. */
+    public static int memoryFor(ByteString text) {
+        return Math.min(text.size(), MAX_BYTES) * GROWTH;
     }
 
     private static List<String> wantedIndex(Json json) {

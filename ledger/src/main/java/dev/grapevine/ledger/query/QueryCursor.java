@@ -188,7 +188,7 @@ public final class QueryCursor implements AutoCloseable {
 
     /** The memory that the search holds apart from the results. */
     public long heldBytes() {
-        return matches == null ? 0 : matches.heldBytes();
+        return query.heldBytes + (matches == null ? 0 : matches.heldBytes());
     }
 
     /** How the query has been executed so far. */

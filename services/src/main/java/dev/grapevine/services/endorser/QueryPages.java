@@ -21,6 +21,9 @@ import java.util.function.Function;
 final class QueryPages {
     private static final int MAX_PAGE = 1000;
 
+    /** No memory account stands behind these queries, so they are smaller than those of a chaincode may be. */
+    private static final int MAX_QUERY_BYTES = 64 << 10;
+
     /** As long as Fabric gives a chaincode by default. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -40,6 +43,10 @@ final class QueryPages {
         if (size == null || size < 1 || size > MAX_PAGE) {
             return CompletableFuture.failedFuture(
                     new IllegalArgumentException("the page size must be a number from 1 to " + MAX_PAGE));
+        }
+        if (arguments.get(0).size() > MAX_QUERY_BYTES) {
+            return CompletableFuture.failedFuture(
+                    new IllegalArgumentException("the query is longer than " + MAX_QUERY_BYTES + " bytes"));
         }
         return space.isPublic()
                 ? message(
