@@ -103,7 +103,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
         endorser = new Endorser(new EndorserPorts(
                 channels,
                 this,
-                new InvokableChaincodes(OWN, channels, this),
+                new InvokableChaincodes(OWN, channels, this, false),
                 id -> streams.get(id).ready(),
                 new IndexDeclarations(OWN, this),
                 lifecycle(this),

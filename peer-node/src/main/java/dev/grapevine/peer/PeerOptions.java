@@ -1,5 +1,6 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
@@ -62,5 +63,13 @@ public record PeerOptions(NodeOptions node, PeerSettings settings, ServiceSettin
      */
     public PeerOptions withStateDatabase(StateDatabase database) {
         return new PeerOptions(node, settings, services.withStateDatabase(database));
+    }
+
+    /**
+     * The same for a peer that may build and launch chaincode. An {@linkplain #embedded embedded} peer only dials services unless it is given
+     * this, because administrators who install a package can then run any code with the rights of the process.
+     */
+    public PeerOptions withLaunch(LaunchSettings launch) {
+        return new PeerOptions(node, settings, services.withLaunch(launch));
     }
 }

@@ -68,10 +68,12 @@ record PeerServices(
         ChaincodeHost host = new ChaincodeHost(
                 self,
                 options.node().storage(),
+                options.node().tls().isPresent(),
+                settings.launch(),
                 new Invocation.Limits(
                         settings.queryResults(),
                         new OwnCollection(self.mspId().name(), settings.requiredCopies(), settings.copies())),
-                new ChaincodeHost.Timeouts(settings.executeTimeout(), settings.startTimeout(), settings.startTimeout()),
+                new ChaincodeHost.Timeouts(settings.executeTimeout(), settings.startTimeout()),
                 new ChaincodeHost.Threads(
                         runtime.loop(), resources.services(), resources.control(), resources.network()),
                 meters,

@@ -9,12 +9,13 @@ import java.io.InputStream;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 
 /** Reads the messages of chaincodes. A message with more fields than its size can justify ends the call. */
-record ChaincodeMessages(MethodDescriptor.Marshaller<ChaincodeMessage> usual)
+public record ChaincodeMessages(MethodDescriptor.Marshaller<ChaincodeMessage> usual)
         implements MethodDescriptor.Marshaller<ChaincodeMessage> {
     /** Fabric's limit for a message, or less on a small heap, since gRPC holds a whole message before it can be charged. */
-    static final int MAX_BYTES = (int) Math.min(100 << 20, Runtime.getRuntime().maxMemory() / 8);
+    public static final int MAX_BYTES =
+            (int) Math.min(100 << 20, Runtime.getRuntime().maxMemory() / 8);
 
-    static MethodDescriptor<ChaincodeMessage, ChaincodeMessage> bounded(
+    public static MethodDescriptor<ChaincodeMessage, ChaincodeMessage> bounded(
             MethodDescriptor<ChaincodeMessage, ChaincodeMessage> method) {
         ChaincodeMessages messages = new ChaincodeMessages(method.getRequestMarshaller());
         return method.toBuilder(messages, messages).build();

@@ -1,7 +1,6 @@
 package dev.grapevine.chaincode.connection;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
-import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.launch.Instance;
@@ -13,28 +12,25 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.util.ArrayDeque;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 
-/** The gRPC call that carries the stream to one chaincode service. Messages wait here, within a limit, while the chaincode does not read. */
-final class ServiceCall extends ClientCall.Listener<ChaincodeMessage> implements ChaincodeStream.Wire, Instance {
+/** The gRPC call that carries the stream to one chaincode service. */
+final class ServiceCall extends ClientCall.Listener<ChaincodeMessage>
+        implements ChaincodeStream.Wire, Outbox.Call, Instance {
     private static final MethodDescriptor<ChaincodeMessage, ChaincodeMessage> CONNECT =
             ChaincodeMessages.bounded(ChaincodeGrpc.getConnectMethod());
 
     private final PackageId id;
     private final ManagedChannel channel;
     private final ServiceAddress address;
-    private final FairLimit memory;
     private final ChaincodeStream stream;
     private final ClientCall<ChaincodeMessage, ChaincodeMessage> call;
-    private final Queue<ChaincodeMessage> unsent = new ArrayDeque<>();
-    private boolean closed;
+    private final Outbox outbox;
 
     /**
      * Must be made outside of any client's gRPC context, or the stream would end with that client's call.
@@ -45,14 +41,14 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage> implements
         this.id = id;
         this.channel = channel;
         this.address = address;
-        this.memory = settings.memory();
+        this.outbox = new Outbox(this, settings.memory());
         this.stream = new ChaincodeStream(id, settings, this);
         this.call = channel.newCall(CONNECT, CallOptions.DEFAULT);
     }
 
     /** Calls the service. */
     Instance begin() {
-        synchronized (this) {
+        synchronized (outbox) {
             call.start(this, new Metadata());
         }
         call.request(1);
@@ -83,38 +79,34 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage> implements
 
     @Override
     public void send(ChaincodeMessage message) {
-        if (!offer(message)) {
+        if (!outbox.offer(message)) {
             stream.end("the chaincode at " + address.address() + " does not read what it is sent; restart it");
         }
     }
 
-    /** False if there is no room for the message. */
-    private synchronized boolean offer(ChaincodeMessage message) {
-        if (closed) {
-            return true;
-        }
-        if (unsent.isEmpty() && call.isReady()) {
-            call.sendMessage(message);
-            return true;
-        }
-        return memory.take(this, message.getSerializedSize()) && unsent.add(message);
+    @Override
+    public void onReady() {
+        outbox.drain();
     }
 
     @Override
-    public synchronized void onReady() {
-        while (!unsent.isEmpty() && call.isReady()) {
-            ChaincodeMessage next = unsent.remove();
-            memory.give(this, next.getSerializedSize());
-            call.sendMessage(next);
-        }
+    public void close() {
+        outbox.close();
+    }
+
+    @Override
+    public boolean isReady() {
+        return call.isReady();
+    }
+
+    @Override
+    public void write(ChaincodeMessage message) {
+        call.sendMessage(message);
     }
 
     /** The end of the requests lets a shim stop in good order; a chaincode that ignores it is cut off a moment later. */
     @Override
-    public synchronized void close() {
-        closed = true;
-        unsent.forEach(message -> memory.give(this, message.getSerializedSize()));
-        unsent.clear();
+    public void finish() {
         call.halfClose();
         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run).execute(channel::shutdownNow);
     }

@@ -116,7 +116,8 @@ public final class ChaincodeStream {
         ready.complete(this);
     }
 
-    private static String claimedId(ChaincodeMessage message) {
+    /** The id in a REGISTER message; empty if the message is malformed. */
+    public static String claimedId(ChaincodeMessage message) {
         try {
             return BoundedParser.parse(message.getPayload(), ChaincodeID.getDefaultInstance())
                     .getName();

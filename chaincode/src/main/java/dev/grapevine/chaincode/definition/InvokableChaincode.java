@@ -7,7 +7,6 @@ import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.WorldState;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,12 +24,9 @@ public record InvokableChaincode(
     /**
      * Finds a chaincode for a transaction, and records the look-up in the transaction's results, as Go peers do.
      *
-     * @param mspId the organisation of this peer
-     * @param installed the packages of this peer
      * @throws EndorsementException if the chaincode cannot be invoked here, with the reason
      */
-    public static InvokableChaincode find(
-            String name, Simulator simulator, String channel, String mspId, Collection<PackageId> installed) {
+    public static InvokableChaincode find(String name, Simulator simulator, String channel, LocalPackages local) {
         long sequence =
                 StoredDefinition.sequence(simulator.get(DefinitionKeys.NAMESPACE, DefinitionKeys.sequence(name)));
         if (sequence == 0) {
@@ -40,42 +36,38 @@ public record InvokableChaincode(
         WorldState state = simulator.moment();
         StoredDefinition definition = StoredDefinition.of(name, state)
                 .orElseThrow(() -> new EndorsementException("chaincode " + name + " not found"));
-        if (!definition.isApprovedBy(mspId, state)) {
+        if (!definition.isApprovedBy(local.mspId(), state)) {
             throw new EndorsementException("chaincode definition for '" + name + "' at sequence " + sequence
                     + " on channel '" + channel + "' has not yet been approved by this org");
         }
-        return of(definition, state, mspId, installed)
+        return of(definition, state, local)
                 .orElseThrow(() -> new EndorsementException(
                         "chaincode definition for '" + name + "' exists, but chaincode is not installed"));
     }
 
     /** The chaincode of a definition that the organisation has approved; empty if its package is not installed. */
-    public static Optional<InvokableChaincode> of(
-            StoredDefinition definition, WorldState state, String mspId, Collection<PackageId> installed) {
-        return installed.stream()
-                .filter(packageId -> definition.runsFrom(packageId, mspId, state))
-                .findFirst()
-                .map(packageId -> {
-                    var endorsement = definition.parameters().endorsement();
-                    return new InvokableChaincode(
-                            definition.name(),
-                            definition.sequence(),
-                            endorsement.getVersion(),
-                            packageId,
-                            endorsement.getInitRequired(),
-                            endorsement.getEndorsementPlugin());
-                });
+    private static Optional<InvokableChaincode> of(StoredDefinition definition, WorldState state, LocalPackages local) {
+        return local.of(definition, state).map(packageId -> {
+            var endorsement = definition.parameters().endorsement();
+            return new InvokableChaincode(
+                    definition.name(),
+                    definition.sequence(),
+                    endorsement.getVersion(),
+                    packageId,
+                    endorsement.getInitRequired(),
+                    endorsement.getEndorsementPlugin());
+        });
     }
 
     /** All chaincodes of a channel that can be invoked here, by name. */
-    public static List<InvokableChaincode> all(WorldState state, String mspId, Collection<PackageId> installed) {
+    public static List<InvokableChaincode> all(WorldState state, LocalPackages local) {
         List<InvokableChaincode> found = new ArrayList<>();
         ByteString start = ByteString.copyFromUtf8(DefinitionKeys.METADATA);
         try (KeyCursor keys = state.scan(DefinitionKeys.NAMESPACE, start, ByteString.EMPTY)) {
             while (keys.next() && keys.key().startsWith(start)) {
                 StoredDefinition.of(keys.key().substring(start.size()).toStringUtf8(), state)
-                        .filter(definition -> definition.isApprovedBy(mspId, state))
-                        .flatMap(definition -> of(definition, state, mspId, installed))
+                        .filter(definition -> definition.isApprovedBy(local.mspId(), state))
+                        .flatMap(definition -> of(definition, state, local))
                         .ifPresent(found::add);
             }
         }

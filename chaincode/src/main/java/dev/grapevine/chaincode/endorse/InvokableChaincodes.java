@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.endorse;
 
 import dev.grapevine.chaincode.definition.InvokableChaincode;
+import dev.grapevine.chaincode.definition.LocalPackages;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.lifecycle.ChannelDefinitions;
@@ -25,28 +26,30 @@ public final class InvokableChaincodes implements ChannelDefinitions {
     /** What has been looked up in one revision of a channel's state, with these packages. */
     private static final class Cache {
         final Object revision;
-        final List<PackageId> installed;
+        final LocalPackages local;
         final Map<String, InvokableChaincode> byName = new ConcurrentHashMap<>();
         volatile @Nullable List<InvokableChaincode> all;
 
-        Cache(Object revision, List<PackageId> installed) {
+        Cache(Object revision, LocalPackages local) {
             this.revision = revision;
-            this.installed = installed;
+            this.local = local;
         }
     }
 
     private final String mspId;
     private final JoinedChannels channels;
     private final InstalledPackages packages;
+    private final boolean devMode;
 
     /** A channel that has been left takes its entry with it. */
     private final Map<EndorsingChannel, Cache> caches = new WeakHashMap<>();
 
-    /** @param mspId the organisation of this peer */
-    public InvokableChaincodes(String mspId, JoinedChannels channels, InstalledPackages packages) {
+    /** The parameters are those of {@link LocalPackages}. */
+    public InvokableChaincodes(String mspId, JoinedChannels channels, InstalledPackages packages, boolean devMode) {
         this.mspId = mspId;
         this.channels = channels;
         this.packages = packages;
+        this.devMode = devMode;
     }
 
     /** As {@link InvokableChaincode#find}, with the same record in the transaction's results. */
@@ -54,7 +57,7 @@ public final class InvokableChaincodes implements ChannelDefinitions {
         Cache cache = cache(channel, simulator.moment().revision());
         InvokableChaincode chaincode = cache.byName.get(name);
         if (chaincode == null) {
-            chaincode = InvokableChaincode.find(name, simulator, channel.name(), mspId, cache.installed);
+            chaincode = InvokableChaincode.find(name, simulator, channel.name(), cache.local);
             cache.byName.put(name, chaincode);
         } else {
             simulator.read(DefinitionKeys.NAMESPACE, DefinitionKeys.sequence(name));
@@ -64,7 +67,7 @@ public final class InvokableChaincodes implements ChannelDefinitions {
 
     /** The chaincodes of a channel; none while its state is not known, since results on an old state would only fail later. */
     public List<InvokableChaincode> in(EndorsingChannel channel) {
-        if (packages.ids().isEmpty()) {
+        if (packages.ids().isEmpty() && !devMode) {
             return List.of();
         }
         try {
@@ -72,7 +75,7 @@ public final class InvokableChaincodes implements ChannelDefinitions {
             List<InvokableChaincode> all = cache.all;
             if (all == null) {
                 try (LedgerMoment moment = channel.moment()) {
-                    all = InvokableChaincode.all(moment, mspId, cache.installed);
+                    all = InvokableChaincode.all(moment, cache.local);
                 }
                 cache.all = all;
             }
@@ -92,8 +95,10 @@ public final class InvokableChaincodes implements ChannelDefinitions {
     private synchronized Cache cache(EndorsingChannel channel, Object revision) {
         List<PackageId> installed = packages.ids();
         Cache last = caches.get(channel);
-        if (last == null || !last.revision.equals(revision) || !last.installed.equals(installed)) {
-            last = new Cache(revision, installed);
+        if (last == null
+                || !last.revision.equals(revision)
+                || !last.local.installed().equals(installed)) {
+            last = new Cache(revision, new LocalPackages(mspId, installed, devMode));
             caches.put(channel, last);
         }
         return last;

@@ -20,11 +20,14 @@ import org.hyperledger.fabric.protos.gossip.Chaincode;
  *
  * @param self signs endorsements
  * @param storage the peer's directory
+ * @param tls whether the peer uses TLS, which launched chaincodes must then use too
  * @param limits the settings that show in results
  */
 public record ChaincodeHost(
         SigningIdentity self,
         Path storage,
+        boolean tls,
+        LaunchSettings launch,
         Invocation.Limits limits,
         Timeouts timeouts,
         Threads threads,
@@ -33,8 +36,8 @@ public record ChaincodeHost(
         PrivateDataDistributor privateData,
         Announcer announcer) {
 
-    /** How long a transaction, a launch and an installation may take. */
-    public record Timeouts(Duration execute, Duration start, Duration install) {}
+    /** How long a transaction and a launch may take. */
+    public record Timeouts(Duration execute, Duration start) {}
 
     /**
      * The threads of the peer.

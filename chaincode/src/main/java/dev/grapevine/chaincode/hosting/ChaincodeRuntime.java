@@ -1,6 +1,8 @@
 package dev.grapevine.chaincode.hosting;
 
+import com.google.common.collect.Comparators;
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.builder.BuilderLauncher;
 import dev.grapevine.chaincode.connection.ChaincodeDialer;
 import dev.grapevine.chaincode.connection.ServiceLauncher;
 import dev.grapevine.chaincode.connection.TemplateValues;
@@ -11,39 +13,88 @@ import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.install.Installer;
+import dev.grapevine.chaincode.launch.BuildThreads;
+import dev.grapevine.chaincode.launch.Directories;
 import dev.grapevine.chaincode.launch.LaunchContext;
 import dev.grapevine.chaincode.launch.LaunchStatus;
+import dev.grapevine.chaincode.launch.LaunchStatus.Phase;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.launch.Launches;
+import dev.grapevine.chaincode.server.ChaincodeServer;
+import dev.grapevine.chaincode.server.LauncherContext;
+import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The launchers of a peer, and the packages that run on them. Safe from any thread. */
+/**
+ * The launchers of a peer and the packages that run on them. In dev mode there are also chaincodes that a developer starts and stops, which need
+ * no package. Safe from any thread.
+ */
 final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ChaincodeRuntime.class);
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
+    /** A build goes on when the administrator stops waiting for it, but not for ever. */
+    private static final Duration LONGEST_BUILD = Duration.ofHours(1);
+
+    private final InstalledPackages packages;
+    private final ChaincodeServer server;
+    private final BuildThreads builds;
     private final Launches launches;
     private final Installer installer;
 
+    /** The address that a developer's chaincode dials; empty unless the peer is in dev mode. */
+    private final Optional<Endpoint> devAddress;
+
     ChaincodeRuntime(ChaincodeHost host, InstalledPackages packages) throws IOException {
+        this.packages = packages;
+        LaunchSettings settings = host.launch();
         ChaincodeHost.Threads threads = host.threads();
-        ChaincodeDialer dialer = new ChaincodeDialer(threads.network(), StreamSettings.of(Protocol.V3, host.meters()));
-        Launcher launcher = new ServiceLauncher(dialer, TemplateValues.of(System.getenv()));
+        StreamSettings streams = StreamSettings.of(Protocol.V3, host.meters());
+        server = new ChaincodeServer(
+                settings.server(), host.self().mspId().name(), host.tls(), threads.network(), streams);
+        builds = new BuildThreads(threads.control(), Comparators.max(LONGEST_BUILD, settings.installTimeout()));
         launches = new Launches(new LaunchContext(
-                launcher,
+                launcher(host, new ChaincodeDialer(threads.network(), streams)),
                 packages,
                 threads.loop(),
-                threads.services(),
+                threads.control(),
                 host.timeouts().start(),
                 host.meters()));
-        installer = new Installer(packages, launches, host.timeouts().install());
+        installer = new Installer(
+                packages,
+                launches,
+                Comparators.max(settings.installTimeout(), host.timeouts().execute()));
+        devAddress = settings.server().devMode() ? Optional.of(server.open()) : Optional.empty();
+        devAddress.ifPresent(address ->
+                log.warn("chaincode dev mode is on: whoever reaches {} can register as any chaincode", address));
+    }
+
+    private Launcher launcher(ChaincodeHost host, ChaincodeDialer dialer) throws IOException {
+        Path home = host.storage().toAbsolutePath().normalize().resolve("externalbuilder");
+        Path scratch = home.resolve("scratch");
+        Directories.discard(scratch);
+        LauncherContext context =
+                new LauncherContext(server, builds, host.threads().control(), scratch, System.getenv(), host.meters());
+        List<Launcher> launchers = new ArrayList<>();
+        launchers.add(new BuilderLauncher(host.launch().builders(), home.resolve("builds"), dialer, context));
+        launchers.add(new ServiceLauncher(dialer, TemplateValues.of(context.environment())));
+        host.launch().others().forEach(factory -> launchers.add(factory.create(context)));
+        return Launcher.firstOf(launchers);
     }
 
     Installer installer() {
@@ -52,30 +103,55 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
 
     @Override
     public CompletableFuture<ChaincodeStream> open(PackageId id) {
-        return launches.open(id);
-    }
-
-    void keep(Set<PackageId> used) {
-        launches.keep(used);
+        return startedByDeveloper(id)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> hasPackage(id)
+                        ? launches.open(id)
+                        : CompletableFuture.failedFuture(
+                                new EndorsementException("could not launch chaincode " + id + ": " + absent(id))));
     }
 
     LaunchStatus status(PackageId id) {
-        return launches.status(id);
+        if (startedByDeveloper(id).isPresent()) {
+            return new LaunchStatus(Phase.RUNNING, "", false);
+        }
+        return hasPackage(id) ? launches.status(id) : new LaunchStatus(Phase.STOPPED, absent(id), false);
+    }
+
+    private Optional<ChaincodeStream> startedByDeveloper(PackageId id) {
+        return devAddress.flatMap(address -> server.stream(id));
+    }
+
+    private boolean hasPackage(PackageId id) {
+        return devAddress.isEmpty() || packages.ids().contains(id);
+    }
+
+    private String absent(PackageId id) {
+        return "the chaincode is not running, and in dev mode the peer does not start it; start it with"
+                + " CORE_CHAINCODE_ID_NAME=" + id + ", CORE_PEER_TLS_ENABLED=false and the peer address "
+                + devAddress.orElseThrow();
+    }
+
+    void keep(Set<PackageId> used) {
+        launches.keep(used.stream().filter(this::hasPackage).collect(Collectors.toSet()));
     }
 
     CompletableFuture<SortedMap<String, ByteString>> databaseFiles(PackageId id) {
-        return launches.databaseFiles(id);
+        return hasPackage(id)
+                ? launches.databaseFiles(id)
+                : CompletableFuture.completedFuture(Collections.emptySortedMap());
     }
 
-    /** Waits until all chaincodes have stopped. */
+    /** Waits until all builds and chaincodes have stopped. */
     @Override
     public void close() {
-        launches.stop()
+        CompletableFuture.allOf(launches.stop(), builds.stop())
                 .orTimeout(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(late -> {
-                    log.warn("some chaincodes have not stopped within {} s", STOP_TIMEOUT.toSeconds());
+                    log.warn("some chaincodes or builds have not stopped within {} s", STOP_TIMEOUT.toSeconds());
                     return null;
                 })
                 .join();
+        server.close();
     }
 }

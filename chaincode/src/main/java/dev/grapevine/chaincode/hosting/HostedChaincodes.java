@@ -79,7 +79,8 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         String mspId = host.self().mspId().name();
         PackageFolder packages =
                 new PackageFolder(host.storage().resolve("lifecycle").resolve("chaincodes"), this::review);
-        invokable = new InvokableChaincodes(mspId, channels, packages);
+        invokable = new InvokableChaincodes(
+                mspId, channels, packages, host.launch().server().devMode());
         runtime = new ChaincodeRuntime(host, packages);
         indexes = new IndexDeclarations(mspId, packages, runtime::databaseFiles);
         endorser = new Endorser(new EndorserPorts(

@@ -6,6 +6,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -22,16 +28,21 @@ import org.jspecify.annotations.Nullable;
  * files only, and an archive with links or devices is refused.
  */
 public final class Archive {
-    private record Limits(int entries, long bytes) {}
+    private record Limits(int entries, long bytes, boolean skipsLinks) {}
 
     /** The package itself has two files, and arrives in one gRPC message. */
-    private static final Limits PACKAGE = new Limits(10_000, 100L << 20);
+    private static final Limits PACKAGE = new Limits(10_000, 100L << 20, false);
 
     /** The limits of {@code code.tar.gz} leave room for vendored Go modules and for {@code node_modules}. */
-    private static final Limits CODE = new Limits(500_000, 2L << 30);
+    private static final Limits CODE = new Limits(500_000, 2L << 30, false);
+
+    /** A package for Docker may have links, since it is unpacked inside a container only. */
+    private static final Limits ANY_CODE = new Limits(CODE.entries(), CODE.bytes(), true);
 
     /** The wanted files are small or compressed themselves, so together they exceed twice the archive's size by this much at most. */
     private static final int MAX_GROWTH = 1 << 20;
+
+    private static final String PERMISSIONS = "rwxrwxrwx";
 
     /** Takes the regular files and directories of an archive in their order. */
     @FunctionalInterface
@@ -61,10 +72,48 @@ public final class Archive {
     public static SortedMap<String, ByteString> below(ByteString code, String directory) throws IOException {
         return collect(
                 code,
-                CODE,
+                ANY_CODE,
                 name -> Optional.of(plain(name))
                         .filter(path -> path.startsWith(directory))
                         .map(path -> path.substring(directory.length())));
+    }
+
+    /**
+     * Writes {@code code.tar.gz} into an empty directory. Nothing can be written outside of it, since there are no links and every path is
+     * checked. Files keep their modes, except that their owner can always read and write them and nobody else can write them.
+     */
+    public static void unpack(ByteString code, Path directory) throws IOException {
+        read(code, CODE, (entry, content) -> {
+            Path target = directory.resolve(relativePath(entry.getName()));
+            if (entry.isDirectory()) {
+                Files.createDirectories(target);
+            } else {
+                Files.createDirectories(target.resolveSibling(""));
+                Files.copy(content, target, StandardCopyOption.REPLACE_EXISTING);
+                Files.setPosixFilePermissions(target, permissions(entry.getMode()));
+            }
+        });
+    }
+
+    private static Path relativePath(String name) throws IOException {
+        try {
+            Path path = Path.of(name).normalize();
+            if (path.isAbsolute() || path.startsWith("..")) {
+                throw new IOException("tar contains the absolute or escaping path '" + name + "'");
+            }
+            return path;
+        } catch (InvalidPathException e) {
+            throw new IOException("'" + name + "' cannot be a path here: " + e.getReason(), e);
+        }
+    }
+
+    private static Set<PosixFilePermission> permissions(int mode) {
+        int bits = (mode & 0755) | 0600;
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < PERMISSIONS.length(); i++) {
+            text.append((bits & (0400 >> i)) == 0 ? '-' : PERMISSIONS.charAt(i));
+        }
+        return PosixFilePermissions.fromString(text.toString());
     }
 
     private static String plain(String name) {
@@ -100,10 +149,11 @@ public final class Archive {
                 if (entries > limits.entries() || bytes + headers.extended > limits.bytes()) {
                     throw tooLarge(entry, limits.entries() + " entries and " + (limits.bytes() >> 20) + " MiB");
                 }
-                if (!isFileOrDirectory(entry)) {
+                if (isFileOrDirectory(entry)) {
+                    visitor.visit(entry, tar);
+                } else if (!limits.skipsLinks() || !(entry.isSymbolicLink() || entry.isLink())) {
                     throw new IOException("'" + entry.getName() + "' is no regular file");
                 }
-                visitor.visit(entry, tar);
                 tar.transferTo(OutputStream.nullOutputStream());
             }
         }

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 @FunctionalInterface
 public interface Build {
     /**
-     * Starts the chaincode, or connects to it. The previous instance has stopped by then.
+     * Starts the chaincode, or begins to connect to it, within a bounded time. The previous instance has stopped by then.
      *
      * @throws IOException if nothing could be started; a {@link LaunchException} adds Fabric's words for clients
      */

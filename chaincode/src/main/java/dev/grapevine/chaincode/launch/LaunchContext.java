@@ -15,14 +15,14 @@ import java.util.concurrent.Executor;
  * What the launches of all packages of a peer share.
  *
  * @param loop on which the state of packages changes
- * @param disk on which packages are read and launchers are called
+ * @param threads on which packages are read and launchers are called; each task gets a thread of its own
  * @param startTimeout how long a launch may take, including a build that is still missing
  */
 public record LaunchContext(
         Launcher launcher,
         InstalledPackages packages,
         Scheduler loop,
-        Executor disk,
+        Executor threads,
         Duration startTimeout,
         Meters meters) {
 

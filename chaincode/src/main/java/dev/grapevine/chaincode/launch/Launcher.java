@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** One way to run chaincode packages. Its methods, and those of {@link Build}, may use the disk but must not wait for anything else. */
+/** One way to run chaincode packages. It and its {@link Build}s are called on threads of their own, never on the loop or a pool. */
 @FunctionalInterface
 public interface Launcher {
     /**

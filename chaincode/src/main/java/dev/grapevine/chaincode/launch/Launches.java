@@ -58,7 +58,7 @@ public final class Launches implements ChaincodeStreams, PackageBuilder {
                                 throw new EndorsementException(String.valueOf(e.getMessage()));
                             }
                         },
-                        context.disk());
+                        context.threads());
     }
 
     @Override
@@ -77,7 +77,7 @@ public final class Launches implements ChaincodeStreams, PackageBuilder {
                                 throw new UncheckedIOException(e);
                             }
                         },
-                        context.disk());
+                        context.threads());
     }
 
     /** Keeps these packages running, so that a failure shows before the first transaction, and stops the others. */

@@ -48,8 +48,8 @@ final class PackageBuild {
         CompletableFuture<Build> next = new CompletableFuture<>();
         result = next;
         long begun = context.loop().nanoTime();
-        CompletableFuture<?> unused = CompletableFuture.supplyAsync(source, context.disk())
-                .thenComposeAsync(this::build, context.disk())
+        CompletableFuture<?> unused = CompletableFuture.supplyAsync(source, context.threads())
+                .thenComposeAsync(this::build, context.threads())
                 .whenCompleteAsync(
                         (build, failure) -> {
                             long now = context.loop().nanoTime();

@@ -145,7 +145,8 @@ final class PackageRunner {
                 return;
             }
             next.longestBackoff = built.longestBackoff();
-            CompletableFuture<Instance> instance = stopped.thenApplyAsync(gone -> start(next, built), context.disk());
+            CompletableFuture<Instance> instance =
+                    stopped.thenApplyAsync(gone -> start(next, built), context.threads());
             next.instance = instance;
             during(next, instance.thenCompose(Instance::ready), (open, cause) -> {
                 if (open == null) {
@@ -252,7 +253,7 @@ final class PackageRunner {
                 new EndorsementException("could not launch chaincode " + id + ": " + cause.getMessage()));
         if (current.instance != null) {
             stopped = current.instance
-                    .thenComposeAsync(instance -> instance.stop(cause.reason()), context.disk())
+                    .thenComposeAsync(instance -> instance.stop(cause.reason()), context.threads())
                     .exceptionally(neverStarted -> null);
         }
     }

@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -49,12 +50,24 @@ public final class NodeCommand {
                             description =
                                     "Its core.yaml; without, the one in FABRIC_CFG_PATH or in the current folder.")
                     @Nullable
-                    Path file) {
+                    Path file,
+            @Option(
+                            names = "--peer-chaincodedev",
+                            arity = "0..1",
+                            paramLabel = "true|false",
+                            description =
+                                    "Run in chaincode dev mode, as with chaincode.mode: dev. You start the chaincode"
+                                            + " yourself, and it needs no package. TLS must be off.")
+                    boolean devMode) {
         // This library takes long to load; another thread does that while this one reads the configuration.
         CompletableFuture<Void> unused = CompletableFuture.runAsync(RocksLibrary::load);
         LogbackLevels logging = new LogbackLevels();
         activate(logging);
-        PeerConfiguration configuration = read(coreYaml(file), System.getenv());
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        if (devMode) {
+            environment.put("CORE_CHAINCODE_MODE", "dev");
+        }
+        PeerConfiguration configuration = read(coreYaml(file), environment);
         PrometheusMeters meters = new PrometheusMeters();
         JvmMeters.register(meters);
         NodeResources resources = NodeResources.create();

@@ -73,7 +73,7 @@ final class RecordedPeer {
         ChannelAccess rights = new ChannelAccess(trust, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         Packages packages = new Packages();
         JoinedChannels joined = JoinedChannels.of(channels.values());
-        InvokableChaincodes chaincodes = new InvokableChaincodes(ORGANISATION, joined, packages);
+        InvokableChaincodes chaincodes = new InvokableChaincodes(ORGANISATION, joined, packages, false);
         Installer installer = new Installer(packages, RecordedPeer::build, Duration.ofMinutes(5));
         endorser = new Endorser(new EndorserPorts(
                 joined,

@@ -1,5 +1,6 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.node.config.Settings;
 import java.time.Duration;
 
@@ -13,6 +14,7 @@ import java.time.Duration;
  *     peer.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeerCount})
  * @param copies other peers that get it ({@code …maxPeerCount})
  * @param checksTime whether a proposal's timestamp must be near this peer's clock ({@code TimeWindowCheck} in {@code peer.handlers.authFilters})
+ * @param launch how chaincode may be built and launched
  */
 public record ChaincodeSettings(
         Duration executeTimeout,
@@ -20,11 +22,35 @@ public record ChaincodeSettings(
         int queryResults,
         int requiredCopies,
         int copies,
-        boolean checksTime) {
+        boolean checksTime,
+        LaunchSettings launch) {
     private static final Duration LEAST_START = Duration.ofSeconds(5);
     private static final String DISSEMINATION = "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.";
 
-    /** Those of Fabric's sample configuration. */
+    /** For a peer that runs chaincode as a service only. */
+    public ChaincodeSettings(
+            Duration executeTimeout,
+            Duration startTimeout,
+            int queryResults,
+            int requiredCopies,
+            int copies,
+            boolean checksTime) {
+        this(
+                executeTimeout,
+                startTimeout,
+                queryResults,
+                requiredCopies,
+                copies,
+                checksTime,
+                LaunchSettings.servicesOnly());
+    }
+
+    ChaincodeSettings withLaunch(LaunchSettings other) {
+        return new ChaincodeSettings(
+                executeTimeout, startTimeout, queryResults, requiredCopies, copies, checksTime, other);
+    }
+
+    /** Those of Fabric's sample configuration, except that nothing is built or launched. */
     public static ChaincodeSettings defaults() {
         return new ChaincodeSettings(Duration.ofSeconds(30), Duration.ofSeconds(300), 100_000, 0, 1, false);
     }
@@ -39,6 +65,7 @@ public record ChaincodeSettings(
                 settings.number(DISSEMINATION + "requiredPeerCount", standard.requiredCopies(), 0),
                 settings.number(DISSEMINATION + "maxPeerCount", standard.copies(), 0),
                 settings.list("peer.handlers.authFilters").stream()
-                        .anyMatch(filter -> filter.contains("TimeWindowCheck")));
+                        .anyMatch(filter -> filter.contains("TimeWindowCheck")),
+                new LaunchReader(settings).read());
     }
 }

@@ -1,5 +1,6 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.config.Settings;
 import java.nio.file.Path;
@@ -83,6 +84,20 @@ public record ServiceSettings(
                 snapshots,
                 chaincode,
                 couchDb);
+    }
+
+    /** The same for a peer that builds and launches chaincode in the given ways. */
+    public ServiceSettings withLaunch(LaunchSettings launch) {
+        return new ServiceSettings(
+                authenticationTimeWindow,
+                endorserConcurrency,
+                deliverConcurrency,
+                gateway,
+                discoveryEnabled,
+                orgMembersAllowedAccess,
+                stateDatabase,
+                snapshots,
+                chaincode.withLaunch(launch));
     }
 
     static ServiceSettings read(Settings settings) {

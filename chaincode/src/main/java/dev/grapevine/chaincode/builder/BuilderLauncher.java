@@ -1,0 +1,198 @@
+package dev.grapevine.chaincode.builder;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.connection.ChaincodeDialer;
+import dev.grapevine.chaincode.connection.ServiceAddress;
+import dev.grapevine.chaincode.connection.ServiceLauncher;
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.Archive;
+import dev.grapevine.chaincode.install.ChaincodePackage;
+import dev.grapevine.chaincode.launch.Build;
+import dev.grapevine.chaincode.launch.Directories;
+import dev.grapevine.chaincode.launch.Instance;
+import dev.grapevine.chaincode.launch.LaunchException;
+import dev.grapevine.chaincode.launch.Launcher;
+import dev.grapevine.chaincode.server.LauncherContext;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.json.JsonException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs packages with external builders. A package is built once: a kept build is used whatever has become of the builder's programs. */
+public final class BuilderLauncher implements Launcher {
+    private static final Logger log = LoggerFactory.getLogger(BuilderLauncher.class);
+
+    private static final String SOURCE = "src";
+    private static final String METADATA = "metadata";
+
+    private final List<ExternalBuilder> builders;
+    private final Path builds;
+    private final ChaincodeDialer dialer;
+    private final LauncherContext context;
+
+    /**
+     * @param builders in the order in which they are asked
+     * @param builds the directory of the kept builds
+     */
+    public BuilderLauncher(
+            List<ExternalBuilder> builders, Path builds, ChaincodeDialer dialer, LauncherContext context) {
+        this.builders = builders;
+        this.builds = builds;
+        this.dialer = dialer;
+        this.context = context;
+    }
+
+    @Override
+    public CompletableFuture<Optional<Build>> build(ChaincodePackage source) {
+        if (builders.isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return context.builds().submit(() -> {
+            KeptBuild kept = KeptBuild.of(builds, source.id());
+            try {
+                return kept.isFinished() || buildAnew(source, kept)
+                        ? Optional.of(restore(source.id(), kept))
+                        : Optional.empty();
+            } catch (IOException e) {
+                throw new IOException("external builder failed: " + Printable.reason(e), e);
+            }
+        });
+    }
+
+    /** False if no builder accepts the package. */
+    private boolean buildAnew(ChaincodePackage source, KeptBuild kept) throws IOException, InterruptedException {
+        List<ExternalBuilder> present =
+                builders.stream().filter(builder -> builder.has("detect")).toList();
+        if (present.isEmpty()) {
+            return false;
+        }
+        Path work = context.newScratchDirectory("build");
+        try {
+            for (String part : List.of(SOURCE, METADATA, KeptBuild.OUTPUT, KeptBuild.RELEASE)) {
+                PrivateFiles.createFolder(work.resolve(part));
+            }
+            unpack(source, work);
+            for (ExternalBuilder builder : present) {
+                if (detects(builder, work)) {
+                    log.info("building chaincode: package={} builder={}", source.id(), builder.name());
+                    return context.builds().compile(() -> {
+                        compile(builder, work);
+                        kept.keep(work, builder.name());
+                        return true;
+                    });
+                }
+            }
+            return false;
+        } finally {
+            Directories.discard(work);
+        }
+    }
+
+    private static void unpack(ChaincodePackage source, Path work) throws IOException {
+        try {
+            Archive.unpack(source.code(), work.resolve(SOURCE));
+        } catch (IOException e) {
+            throw new IOException(
+                    "could not create build context: could not untar source package: " + Printable.reason(e), e);
+        }
+        Files.write(
+                work.resolve(METADATA).resolve(ChaincodePackage.METADATA),
+                source.metadata().toByteArray());
+    }
+
+    private boolean detects(ExternalBuilder builder, Path work) throws InterruptedException {
+        try {
+            return start(builder, "detect", work, SOURCE, METADATA).await() == 0;
+        } catch (IOException e) {
+            log.warn("skipping the external builder {}: {}", builder.name(), Printable.reason(e));
+            return false;
+        }
+    }
+
+    private void compile(ExternalBuilder builder, Path work) throws IOException, InterruptedException {
+        String name = "builder '" + builder.name() + "'";
+        succeed(
+                "external builder failed to build: external " + name + " failed",
+                builder,
+                "build",
+                work,
+                SOURCE,
+                METADATA,
+                KeptBuild.OUTPUT);
+        if (builder.has("release")) {
+            succeed(
+                    "external builder failed to release: " + name + " release failed",
+                    builder,
+                    "release",
+                    work,
+                    KeptBuild.OUTPUT,
+                    KeptBuild.RELEASE);
+        }
+    }
+
+    /** @param failure Fabric's words for a failure of this program */
+    private void succeed(String failure, ExternalBuilder builder, String program, Path work, String... arguments)
+            throws IOException, InterruptedException {
+        try {
+            BuilderProcess process = start(builder, program, work, arguments);
+            int status = process.await();
+            if (status != 0) {
+                throw new IOException("exit status " + status + process.output().forError());
+            }
+        } catch (IOException e) {
+            throw new IOException(failure + ": " + Printable.reason(e), e);
+        }
+    }
+
+    private BuilderProcess start(ExternalBuilder builder, String program, Path work, String... arguments)
+            throws IOException {
+        return BuilderProcess.start(
+                builder, program, Stream.of(arguments).map(work::resolve).toList(), context);
+    }
+
+    private Build restore(PackageId id, KeptBuild kept) throws IOException {
+        if (kept.isService()) {
+            return new ReleasedService(id, kept, dialer);
+        }
+        String name = kept.builderName();
+        ExternalBuilder builder = builders.stream()
+                .filter(candidate -> candidate.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IOException("existing build could not be restored: chaincode '" + id
+                        + "' was already built with builder '" + name + "', but that builder is no longer available;"
+                        + " configure it again, or remove the build from externalbuilder/builds"));
+        return new RunnableBuild(id, kept, builder, context);
+    }
+
+    /** A build that has released a {@code connection.json}, which is read at every launch. */
+    private record ReleasedService(PackageId id, KeptBuild kept, ChaincodeDialer dialer) implements Build {
+        @Override
+        public Instance start() throws IOException {
+            try {
+                return dialer.dial(id, ServiceAddress.ofReleased(kept.connection()));
+            } catch (JsonException e) {
+                throw LaunchException.of("error building chaincode: could not get chaincode server info", e);
+            }
+        }
+
+        @Override
+        public SortedMap<String, ByteString> databaseFiles(ChaincodePackage source) throws IOException {
+            return kept.databaseFiles();
+        }
+
+        @Override
+        public Duration longestBackoff() {
+            return ServiceLauncher.LONGEST_BACKOFF;
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.grapevine.chaincode.builder;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * An entry of {@code chaincode.externalBuilders}.
+ *
+ * @param name by which kept builds find their builder again
+ * @param path the directory that has the programs in its {@code bin}; it need not exist
+ * @param propagateEnvironment the peer's variables that the programs get, besides the usual four
+ */
+public record ExternalBuilder(String name, Path path, List<String> propagateEnvironment) {
+    private static final List<String> ALWAYS_PROPAGATED = List.of("LD_LIBRARY_PATH", "LIBPATH", "PATH", "TMPDIR");
+
+    public ExternalBuilder {
+        propagateEnvironment = List.copyOf(propagateEnvironment);
+    }
+
+    Path program(String name) {
+        return path.resolve("bin").resolve(name).toAbsolutePath();
+    }
+
+    boolean has(String program) {
+        return Files.isRegularFile(program(program)) && Files.isExecutable(program(program));
+    }
+
+    Map<String, String> environment(Map<String, String> ofPeer) {
+        Map<String, String> propagated = new HashMap<>(ofPeer);
+        propagated
+                .keySet()
+                .retainAll(Stream.concat(ALWAYS_PROPAGATED.stream(), propagateEnvironment.stream())
+                        .toList());
+        return propagated;
+    }
+}

@@ -1,0 +1,32 @@
+package dev.grapevine.chaincode.server;
+
+import dev.grapevine.chaincode.launch.BuildThreads;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+/**
+ * What a peer offers to the launchers whose chaincodes dial it.
+ *
+ * @param threads gives each task a thread of its own
+ * @param scratch a directory on the file system of the peer's data, which is emptied at every start
+ * @param environment the peer's environment variables
+ */
+public record LauncherContext(
+        ChaincodeServer server,
+        BuildThreads builds,
+        Executor threads,
+        Path scratch,
+        Map<String, String> environment,
+        Meters meters) {
+
+    /** Makes a directory that only the peer's user can enter. The caller removes it. */
+    public Path newScratchDirectory(String prefix) throws IOException {
+        PrivateFiles.createFolder(scratch);
+        return Files.createTempDirectory(scratch, prefix);
+    }
+}
