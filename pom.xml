@@ -29,6 +29,7 @@
     <module>ledger</module>
     <module>chaincode</module>
     <module>node</module>
+    <module>docker</module>
     <module>replication</module>
     <module>services</module>
     <module>orderer</module>

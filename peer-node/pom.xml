@@ -30,6 +30,7 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-docker</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-replication</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-services</artifactId></dependency>

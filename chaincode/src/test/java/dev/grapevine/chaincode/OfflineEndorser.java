@@ -140,14 +140,19 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
         return fields;
     }
 
-    /** Defines, approves, installs and connects a chaincode; gives the stream that takes its messages. */
-    public ChaincodeStream deploy(String name, String plugin) {
-        PackageId id = new PackageId(name + ":00");
+    /** Commits a definition that this organisation has approved with a package. */
+    public void commit(String name, String plugin, PackageId id) {
         String approval = DefinitionKeys.approval(name, 1);
         define(name, plugin).forEach((field, value) -> approve(DefinitionKeys.field(approval, field), value));
         approve(DefinitionKeys.metadata(approval), DefinitionKeys.PARAMETERS);
         approve(DefinitionKeys.packageMetadata(approval), DefinitionKeys.LOCAL_PACKAGE);
         approve(DefinitionKeys.packageId(approval), StoredDefinition.stored(id.text()));
+    }
+
+    /** Defines, approves, installs and connects a chaincode; gives the stream that takes its messages. */
+    public ChaincodeStream deploy(String name, String plugin) {
+        PackageId id = new PackageId(name + ":00");
+        commit(name, plugin, id);
         ChaincodeStream stream = new ChaincodeStream(
                 id, new StreamSettings(Protocol.V3, memory, Meters.NONE), new ChaincodeStream.Wire() {
                     @Override

@@ -1,5 +1,11 @@
 package dev.grapevine.chaincode;
 
+import dev.grapevine.chaincode.launch.BuildThreads;
+import dev.grapevine.chaincode.server.LauncherContext;
+import dev.grapevine.chaincode.server.ServerSettings;
+import dev.grapevine.chaincode.server.ChaincodeServer;
+import java.util.HashMap;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.chaincode.connection.ChaincodeDialer;
@@ -28,6 +34,8 @@ import java.util.concurrent.TimeUnit;
 
 /** The threads and the package directory of a peer, for launchers that use real sockets and processes. */
 public final class TestHost implements AutoCloseable {
+    public static final ServerSettings ANY_PORT = new ServerSettings("localhost", "127.0.0.1:0", "", false);
+
     private static final NettyThreads NETWORK = NettyThreads.create(1);
 
     public final FairLimit memory = new FairLimit(1 << 20, 1);
@@ -35,13 +43,34 @@ public final class TestHost implements AutoCloseable {
     public final PackageFolder packages;
     public Duration startTimeout = Duration.ofMinutes(1);
     public Duration installTimeout = Duration.ofMinutes(1);
+    public Duration grace = Duration.ofSeconds(5);
+    public final Map<String, String> environment = new HashMap<>(Map.of("PATH", System.getenv("PATH")));
+    public final Path scratch;
+    public final EventLoop loop;
 
     private final List<Throwable> bugs = new CopyOnWriteArrayList<>();
-    private final EventLoop loop = new EventLoop("test-loop", threads, bugs::add);
     private final List<Launches> all = new ArrayList<>();
+    private final List<ChaincodeServer> servers = new ArrayList<>();
+    public final BuildThreads builds = new BuildThreads(threads, Duration.ofHours(1));
 
     public TestHost(Path storage) throws IOException {
         packages = new PackageFolder(storage.resolve("lifecycle/chaincodes"), () -> {});
+        scratch = storage.resolve("externalbuilder/scratch");
+        loop = new EventLoop("test-loop", threads, bugs::add);
+    }
+
+    public ChaincodeServer server(boolean tls) {
+        return server(ANY_PORT, tls);
+    }
+
+    public ChaincodeServer server(ServerSettings settings, boolean tls) {
+        ChaincodeServer server = new ChaincodeServer(settings, "Org1MSP", tls, NETWORK, streams());
+        servers.add(server);
+        return server;
+    }
+
+    public LauncherContext context(boolean tls) {
+        return new LauncherContext(server(tls), builds, threads, scratch, environment, grace, Meters.NONE);
     }
 
     public NettyThreads network() {
@@ -72,6 +101,8 @@ public final class TestHost implements AutoCloseable {
     @Override
     public void close() {
         all.forEach(launches -> launches.stop().orTimeout(1, TimeUnit.MINUTES).join());
+        builds.stop().orTimeout(1, TimeUnit.MINUTES).join();
+        servers.forEach(ChaincodeServer::close);
         loop.close();
         threads.shutdown();
         assertThat(bugs).isEmpty();

@@ -40,6 +40,7 @@ class HouseRulesTest {
             "state",
             "ledger",
             "chaincode",
+            "docker",
             "node",
             "cluster",
             "services");
@@ -58,6 +59,7 @@ class HouseRulesTest {
             entry("state", List.of("proto", "crypto")),
             entry("ledger", List.of("proto", "crypto", "state")),
             entry("chaincode", List.of("proto", "crypto", "comm", "ledger")),
+            entry("docker", List.of("proto", "crypto", "comm", "chaincode")),
             entry("node", List.of("proto", "crypto", "data", "comm", "discovery", "gossip")),
             entry("cluster", List.of("proto", "crypto", "data", "comm", "discovery", "gossip", "node")),
             entry(

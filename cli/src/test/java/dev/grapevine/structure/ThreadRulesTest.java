@@ -74,9 +74,12 @@ class ThreadRulesTest {
                 Cluster.<init> DevelopmentOrderer.close FolderLock.take GossipMember.close GossipMember.create GossipServer.stop
                 NettyThreads.close NodeChannels.join NodeChannels.leaveNow NodeChannels.openAll NodeRuntime.build
                 OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close PeerParts.<init> SnapshotExport.close
-                SnapshotJoining.stop Committer.close ChaincodeRuntime.close
+                SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close
             They run on a control thread or a command's:
                 Doctor.bootstrapPeers Doctor.examine HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
+            They run on a control thread, for one build or launch of a chaincode:
+                BuildThreads.compile BuildThreads.conclude BuilderProcess.await BuilderProcess.awaitExit BuilderProcess.noteDescendants
+                BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate
             They run on a thread of their own:
                 Committer.nextGroup Erasure.awaitReaders EventLoop.park Validation.examined
             gRPC resolves names on a thread for each lookup:

@@ -25,9 +25,7 @@ import org.slf4j.LoggerFactory;
  * stderr is closed, so a child that has inherited stderr keeps it alive. Safe from any thread.
  */
 final class BuilderProcess {
-    /** The time between SIGTERM and SIGKILL, and again until the peer gives up. */
-    private static final Duration GRACE = Duration.ofSeconds(5);
-
+    private final Duration grace;
     private final Logger log;
     private final ProgramOutput output;
     private final CompletableFuture<Process> started = new CompletableFuture<>();
@@ -36,7 +34,8 @@ final class BuilderProcess {
     /** The descendants that have been seen. They cannot be found any more once their parent has exited. */
     private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
 
-    private BuilderProcess(ExternalBuilder builder, String program) {
+    private BuilderProcess(ExternalBuilder builder, String program, Duration grace) {
+        this.grace = grace;
         log = LoggerFactory.getLogger("chaincode.externalbuilder." + builder.name());
         output = new ProgramOutput(line -> log.info("{} command={}", Printable.of(line), program));
     }
@@ -51,7 +50,7 @@ final class BuilderProcess {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         command.environment().clear();
         command.environment().putAll(builder.environment(context.environment()));
-        BuilderProcess process = new BuilderProcess(builder, program);
+        BuilderProcess process = new BuilderProcess(builder, program, context.grace());
         context.threads().execute(() -> process.supervise(command));
         try {
             process.started.join();
@@ -127,9 +126,9 @@ final class BuilderProcess {
     }
 
     private boolean awaitExit() {
-        long end = System.nanoTime() + GRACE.toNanos();
+        long end = System.nanoTime() + grace.toNanos();
         try {
-            if (!started.join().waitFor(GRACE.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!started.join().waitFor(grace.toNanos(), TimeUnit.NANOSECONDS)) {
                 return false;
             }
             for (ProcessHandle descendant : descendants) {

@@ -46,7 +46,8 @@ import org.slf4j.LoggerFactory;
 final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ChaincodeRuntime.class);
 
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration GRACE = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = GRACE.multipliedBy(3);
 
     /** A build goes on when the administrator stops waiting for it, but not for ever. */
     private static final Duration LONGEST_BUILD = Duration.ofHours(1);
@@ -89,7 +90,7 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
         Path scratch = home.resolve("scratch");
         Directories.discard(scratch);
         LauncherContext context =
-                new LauncherContext(server, builds, host.threads().control(), scratch, System.getenv(), host.meters());
+                new LauncherContext(server, builds, host.threads().control(), scratch, System.getenv(), GRACE, host.meters());
         List<Launcher> launchers = new ArrayList<>();
         launchers.add(new BuilderLauncher(host.launch().builders(), home.resolve("builds"), dialer, context));
         launchers.add(new ServiceLauncher(dialer, TemplateValues.of(context.environment())));

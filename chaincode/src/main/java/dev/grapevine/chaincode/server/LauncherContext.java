@@ -1,5 +1,6 @@
 package dev.grapevine.chaincode.server;
 
+import java.time.Duration;
 import dev.grapevine.chaincode.launch.BuildThreads;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PrivateFiles;
@@ -15,6 +16,7 @@ import java.util.concurrent.Executor;
  * @param threads gives each task a thread of its own
  * @param scratch a directory on the file system of the peer's data, which is emptied at every start
  * @param environment the peer's environment variables
+ * @param grace how long a process has to exit after SIGTERM, and again after SIGKILL
  */
 public record LauncherContext(
         ChaincodeServer server,
@@ -22,6 +24,7 @@ public record LauncherContext(
         Executor threads,
         Path scratch,
         Map<String, String> environment,
+        Duration grace,
         Meters meters) {
 
     /** Makes a directory that only the peer's user can enter. The caller removes it. */

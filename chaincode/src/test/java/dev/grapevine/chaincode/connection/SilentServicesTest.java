@@ -1,5 +1,6 @@
 package dev.grapevine.chaincode.connection;
 
+import org.junit.jupiter.api.Tag;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services that accept a connection and then fail to do their part. */
+@Tag("system")
 class SilentServicesTest {
     @AutoClose
     private final TestHost host;

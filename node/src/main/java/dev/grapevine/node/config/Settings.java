@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -136,6 +137,22 @@ public final class Settings {
                     + " key in the file");
         }
         return value;
+    }
+
+    /** Whether the key's variable is set and empty. A few keys take that to switch something off. */
+    public boolean isEmptied(String key) {
+        return "".equals(environment.get(YamlTree.environmentName(key)));
+    }
+
+    /** The keys that the file has below a key, by the rest of their names, with values that variables can override. */
+    public Map<String, String> below(String parent) {
+        asked.add(parent + ".*");
+        String prefix = parent + ".";
+        Map<String, String> children = new TreeMap<>();
+        values.keySet().stream()
+                .filter(key -> key.regionMatches(true, 0, prefix, 0, prefix.length()))
+                .forEach(key -> children.put(key.substring(prefix.length()), text(key, "")));
+        return children;
     }
 
     private boolean isOverridden(String key) {

@@ -26,7 +26,7 @@ record LaunchReader(Settings settings) {
                         LaunchSettings.servicesOnly().installTimeout()),
                 server(),
                 builders(),
-                List.of());
+                List.copyOf(new DockerReader(settings).read().stream().toList()));
     }
 
     private ServerSettings server() {

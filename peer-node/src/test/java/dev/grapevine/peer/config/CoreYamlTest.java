@@ -189,14 +189,14 @@ class CoreYamlTest {
 
     @Test
     void tellsWhatItIgnoresFromWhatNobodyKnows() throws Exception {
-        environment.put("CORE_VM_ENDPOINT", "unix:///var/run/docker.sock");
+        environment.put("CORE_VM_DOCKER_HOSTCONFIG_PRIVILEGED", "true");
         environment.put("CORE_PEER_GOSIP_BOOTSTRAP", "slip of the pen");
 
         PeerConfiguration configuration = read(SMALLEST + """
               surprise: 1
             chaincode:
-              mode: net
-              java: {runtime: none}
+              keepalive: 0
+              system: {cscc: enable}
             """);
 
         assertThat(configuration.ignoredKeys()).containsExactly("chaincode.*", "vm.*");

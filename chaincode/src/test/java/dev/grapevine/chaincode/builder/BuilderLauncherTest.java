@@ -1,0 +1,360 @@
+package dev.grapevine.chaincode.builder;
+
+import static dev.grapevine.chaincode.builder.ScriptedBuilders.HAND_OVER;
+import static dev.grapevine.chaincode.builder.ScriptedBuilders.RUN;
+import static dev.grapevine.chaincode.builder.ScriptedBuilders.list;
+import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.TestArchive;
+import dev.grapevine.chaincode.TestHost;
+import dev.grapevine.chaincode.TestShim;
+import dev.grapevine.chaincode.connection.ServiceLauncher;
+import dev.grapevine.chaincode.connection.TemplateValues;
+import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.ChaincodePackage;
+import dev.grapevine.chaincode.launch.Launches;
+import dev.grapevine.proto.json.GoJson;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** External builders as real processes. The test plays their chaincodes, with TLS. */
+@Tag("system")
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class BuilderLauncherTest {
+    private static final String METADATA = "{\"type\": \"golang\", \"label\": \"shop\", \"path\": \"$(id)\", \"own\": 1}";
+    private static final ChaincodePackage SHOP = new TestArchive()
+            .file("src/main.go", "package main")
+            .file("src/tool", ByteString.EMPTY, 04777)
+            .file("META-INF/statedb/couchdb/indexes/packaged.json", "{}")
+            .asPackage(METADATA);
+
+    private final PackageId shop = SHOP.id();
+    private final ScriptedBuilders builders;
+    private final Path builds;
+    private final Path kept;
+
+    @AutoClose
+    private final TestHost host;
+
+    BuilderLauncherTest(@TempDir Path directory) throws IOException {
+        builders = new ScriptedBuilders(Files.createDirectory(directory.resolve("my builders")));
+        host = new TestHost(directory.resolve("peer; data"));
+        builds = directory.resolve("peer; data/externalbuilder/builds");
+        kept = builds.resolve(shop.text().replace(':', '-'));
+    }
+
+    /** Starts a peer with these builders, behind which the built-in launcher stands. */
+    private Launches peer(ExternalBuilder... configured) {
+        return host.launches(
+                new BuilderLauncher(List.of(configured), builds, host.dialer(), host.context(true)),
+                new ServiceLauncher(host.dialer(), TemplateValues.NONE),
+                source -> CompletableFuture.failedFuture(new IOException("the last launcher was asked")));
+    }
+
+    private Launches installed(ExternalBuilder... configured) {
+        Launches peer = peer(configured);
+        host.install(peer, SHOP);
+        return peer;
+    }
+
+    private void assertNothingIsLeft() throws IOException {
+        assertThat(host.packages.ids()).isEmpty();
+        assertThat(list(builds)).isEmpty();
+        assertThat(list(host.scratch)).isEmpty();
+    }
+
+    @Test
+    void theFirstBuilderThatAcceptsBuildsAndItsResultIsKeptAsAGoPeerKeepsIt() throws IOException {
+        Launches peer = installed(
+                new ExternalBuilder("missing", builders.directory().resolve("missing"), List.of()),
+                builders.add("declining", "detect", "exit 1"),
+                builders.add("first", "detect", "test -f \"$1/src/main.go\" -a -f \"$2/metadata.json\"", "build", """
+                        for each in "$@"; do basename "$each"; done >"$NOTES/arguments"
+                        cp -p "$1/src/tool" "$2/metadata.json" "$3"
+                        """, "release", """
+                        test -f "$1/tool" && mkdir -p "$2/statedb/couchdb/indexes"
+                        echo {} >"$2/statedb/couchdb/indexes/released.json"
+                        """),
+                builders.add("second", "detect", "", "build", ""));
+
+        assertThat(builders.calls()).containsExactly("declining detect", "first detect", "first build", "first release");
+        assertThat(builders.note("arguments").lines()).containsExactly("src", "metadata", "bld");
+        assertThat(list(kept)).map(entry -> entry.getFileName().toString())
+                .containsExactlyInAnyOrder("build-info.json", "bld", "release");
+        assertThat(kept.resolve("build-info.json")).hasContent("{\"builder_name\":\"first\"}");
+        assertThat(kept.resolve("bld/metadata.json")).hasContent(METADATA);
+        assertThat(Files.getPosixFilePermissions(kept.resolve("bld/tool")))
+                .isEqualTo(PosixFilePermissions.fromString("rwxr-xr-x"));
+        assertThat(peer.databaseFiles(shop).join()).containsOnlyKeys("statedb/couchdb/indexes/released.json");
+        assertThat(list(host.scratch)).isEmpty();
+    }
+
+    @Test
+    void aServiceThatNoBuilderAcceptsGoesToTheBuiltInLauncher() throws IOException {
+        host.install(
+                peer(builders.add("declining", "detect", "exit 1")),
+                new TestArchive().file("connection.json", "{\"address\": \"a:1\"}").asPackage("ccaas", "service"));
+
+        assertThat(builders.calls()).containsExactly("declining detect");
+        assertThat(list(builds)).isEmpty();
+    }
+
+    @Test
+    void programsGetOnlyTheUsualVariablesAndThoseThatArePropagated() throws IOException {
+        host.environment.putAll(Map.of("TMPDIR", "/t", "HOME", "/h", "WANTED", "yes", "SECRET", "no"));
+        Path path = builders.add("env", "detect", "", "build", "env >\"$NOTES/env\"").path();
+
+        installed(new ExternalBuilder("env", path, List.of("WANTED", "UNSET")));
+
+        assertThat(builders.note("env").lines())
+                .as("but for what the shell sets itself")
+                .filteredOn(line -> !line.matches("(PWD|OLDPWD|SHLVL|_)=.*"))
+                .containsExactlyInAnyOrder("PATH=" + System.getenv("PATH"), "TMPDIR=/t", "WANTED=yes");
+    }
+
+    @Test
+    void aFailedBuildShowsItsStatusAndTheEndOfItsOutputAndLeavesNothing() throws IOException {
+        Launches peer = peer(
+                builders.add("broken", "detect", "", "build", """
+                        mkdir "$1/cache" && touch "$1/cache/module" && chmod 555 "$1/cache"
+                        echo 'the beginning' >&2; seq 100 >&2; printf 'main.go:1: syntax error' >&2; exit 3"""),
+                builders.add("next", "detect", "", "build", ""));
+
+        assertThatThrownBy(() -> host.install(peer, SHOP))
+                .hasMessageContaining("could not build chaincode: external builder failed: external builder failed to"
+                        + " build: external builder 'broken' failed: exit status 3")
+                .hasMessageEndingWith("\n100\nmain.go:1: syntax error")
+                .hasMessageNotContaining("the beginning");
+        assertThat(builders.calls()).containsExactly("broken detect", "broken build");
+        assertNothingIsLeft();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ln -s /etc/passwd, absolute symlink", "ln -s ../src, pointing outside", "mkfifo, unsupported file"})
+    void aBuildThatDependsOnAnythingOutsideOfItFailsEveryTime(String command, String reason) throws IOException {
+        Launches peer = peer(builders.add("linking", "detect", "", "build", command + " \"$3/entry\""));
+
+        assertThatThrownBy(() -> host.install(peer, SHOP)).hasMessageContaining(reason);
+        assertThatThrownBy(() -> host.install(peer, SHOP)).hasMessageContaining(reason);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void aRelativeLinkInsideABuildIsKeptAsALink() throws IOException {
+        installed(builders.add("linking", "detect", "", "build", "mkdir \"$3/.bin\"; ln -s ../tool \"$3/.bin/tool\""));
+
+        assertThat(Files.readSymbolicLink(kept.resolve("bld/.bin/tool"))).hasToString("../tool");
+    }
+
+    @Test
+    void codeWithAnEscapingPathOrALinkIsRefusedAndNothingIsWrittenOutside() throws IOException {
+        Launches peer = peer(builders.running(RUN));
+        Path outside = builders.directory().resolve("x");
+
+        for (String name : List.of("../x", "src/../../../x", outside.toString())) {
+            assertThatThrownBy(() -> host.install(peer, new TestArchive().file(name, "x").asPackage("golang", "a")))
+                    .hasMessageContaining("tar contains the absolute or escaping path");
+        }
+        ChaincodePackage throughALink = new TestArchive()
+                .link("src", builders.directory().toString())
+                .file("src/x", "x")
+                .asPackage("golang", "a");
+        assertThatThrownBy(() -> host.install(peer, throughALink)).hasMessageContaining("'src' is no regular file");
+
+        assertThat(outside).doesNotExist();
+        assertThat(builders.calls()).isEmpty();
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void aReleasedAddressIsDialledEvenIfItsBuilderIsGoneAndRunIsNotCalled() throws IOException {
+        try (ServerSocket service = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            installed(builders.add("service", "detect", "", "build", "", "run", RUN, "release", """
+                    mkdir -p "$2/chaincode/server"
+                    echo '{"address": "127.0.0.1:%d", "dial_timeout": 60000000000}' >"$2/chaincode/server/connection.json"
+                    """.formatted(service.getLocalPort())));
+
+            peer(builders.add("another", "detect", "")).keep(Set.of(shop));
+
+            service.accept().close();
+            assertThat(builders.calls()).containsExactly("service detect", "service build", "service release");
+        }
+    }
+
+    @Test
+    void aTalkativeBuilderNeitherBlocksNorFillsTheMemory() throws IOException {
+        Launches peer = peer(builders.add("talkative", "detect", "", "build", """
+                head -c 100000000 /dev/zero
+                head -c 3000000 /dev/zero | tr '\\0' x >&2; echo >&2; echo 'the end' >&2; exit 1"""));
+
+        assertThatThrownBy(() -> host.install(peer, SHOP))
+                .hasMessageEndingWith("xx…\nthe end")
+                .message()
+                .hasSizeLessThan(10_000);
+    }
+
+    @Test
+    void runGetsTheKeptBuildAndAPrivateFileThatSaysHowToRegister() throws IOException {
+        Launches peer = installed(builders.running("""
+                { echo "$1"; ls -l "$2/chaincode.json" | cut -c1-10; } >"$NOTES/arguments"
+                """ + RUN));
+        CompletableFuture<ChaincodeStream> stream = peer.open(shop);
+
+        try (TestShim chaincode = builders.register(1)) {
+            assertThat(stream.join().isOpen()).isTrue();
+        }
+        assertThat(builders.note("arguments").lines()).containsExactly(kept.resolve("bld").toString(), "-rw-------");
+        GoJson file = GoJson.parse("chaincode.json", ByteString.copyFromUtf8(builders.note("launch-1")));
+        assertThat(file.members())
+                .containsOnlyKeys("chaincode_id", "peer_address", "client_cert", "client_key", "root_cert", "mspid");
+        assertThat(file.field("mspid").string()).isEqualTo("Org1MSP");
+        assertThat(peer.databaseFiles(shop).join()).as("a builder without release").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    exit 7 | chaincode registration failed: failed to wait on container exit: builder 'plain' run failed: exit status 7
+    exit 0 | chaincode registration failed: container exited with 0
+    """)
+    void aRunThatExitsBeforeItsChaincodeRegistersFailsTheProposalWithFabricsText(String script, String text)
+            throws IOException {
+        Launches peer = installed(builders.running("echo 'a secret' >&2; " + script));
+
+        assertThatThrownBy(peer.open(shop)::join)
+                .hasMessageContaining("could not launch chaincode " + shop + ": " + text)
+                .hasMessageNotContaining("a secret");
+        eventually(() -> assertThat(list(host.scratch)).isEmpty());
+    }
+
+    @Test
+    void aBuilderWithoutRunFailsTheLaunchOnly() throws IOException {
+        Launches peer = installed(builders.add("half", "detect", "", "build", ""));
+
+        assertThatThrownBy(peer.open(shop)::join)
+                .hasMessageContaining("error starting container: error starting container: builder 'half' run failed");
+        assertThat(list(host.scratch)).isEmpty();
+    }
+
+    @Test
+    void aRunThatNeverRegistersIsEndedAfterTheStartupTimeout() throws IOException {
+        installed(builders.running(RUN));
+        host.startTimeout = Duration.ofMillis(500);
+        Launches peer = peer(builders.running(RUN));
+
+        // On a busy machine the time may be up before the process has begun.
+        eventually(() -> {
+            assertThatThrownBy(peer.open(shop)::join)
+                    .hasMessageContaining("timeout expired while starting chaincode " + shop + " for transaction");
+            assertThat(builders.directory().resolve("pids")).isNotEmptyFile();
+        });
+        eventually(() -> assertThat(builders.alive()).isEmpty());
+    }
+
+    @Test
+    void runMayExitAfterItsChaincodeHasRegistered() throws IOException {
+        Launches peer = installed(builders.running(RUN));
+        CompletableFuture<ChaincodeStream> stream = peer.open(shop);
+        try (TestShim chaincode = builders.register(1)) {
+            stream.join();
+
+            ProcessHandle run = builders.alive().get(0);
+            run.destroy();
+            run.onExit().join();
+
+            assertThat(peer.open(shop).join()).isSameAs(stream.join()).matches(ChaincodeStream::isOpen);
+        }
+    }
+
+    @Test
+    void aChildThatHasInheritedStderrKeepsTheLaunchAliveAndCanStillWrite() throws IOException {
+        Launches peer = installed(builders.running("""
+                mkfifo "$NOTES/go"
+                (read line <"$NOTES/go"; for n in $(seq 5000); do echo $n >&2; done; echo yes >"$NOTES/survived"; read line <"$NOTES/go") &
+                """ + HAND_OVER + "exec sleep 600"));
+        CompletableFuture<ChaincodeStream> stream = peer.open(shop);
+        builders.note("launch-1");
+        builders.alive().forEach(ProcessHandle::destroy);
+        eventually(() -> assertThat(builders.alive()).isEmpty());
+
+        Files.writeString(builders.directory().resolve("go"), "write\n");
+        try (TestShim chaincode = builders.register(1)) {
+            assertThat(builders.note("survived")).isNotEmpty();
+            assertThat(stream.join().isOpen()).isTrue();
+        } finally {
+            if (Files.exists(builders.directory().resolve("survived"))) {
+                Files.writeString(builders.directory().resolve("go"), "exit\n");
+            }
+        }
+    }
+
+    @Test
+    void aKilledChaincodeIsLaunchedAgainWithANewCertificate() throws IOException {
+        Launches peer = installed(builders.running(RUN));
+        peer.keep(Set.of(shop));
+        try (TestShim killed = builders.register(1)) {
+            peer.open(shop).join();
+        }
+
+        try (TestShim again = builders.register(2)) {
+            assertThat(peer.open(shop).join().isOpen()).isTrue();
+            assertThat(builders.alive()).hasSize(1);
+            assertThat(builders.register(1).end()).contains("not found in registry");
+        }
+    }
+
+    @Test
+    void anUnusedChaincodeIsKilledWithItsChildrenIfTheyIgnoreSigterm() throws IOException {
+        host.grace = Duration.ofMillis(200);
+        Launches peer = installed(builders.running("""
+                trap '' TERM
+                sleep 600 & echo $! >>"$NOTES/pids"
+                """ + HAND_OVER + "wait"));
+        peer.keep(Set.of(shop));
+        try (TestShim chaincode = builders.register(1)) {
+            peer.open(shop).join();
+            assertThat(builders.alive()).hasSize(2);
+
+            peer.keep(Set.of());
+
+            assertThat(chaincode.end()).contains("no channel uses the package");
+            eventually(() -> assertThat(builders.alive()).isEmpty());
+        }
+    }
+
+    @Test
+    void aGoPeersBuildIsUsedUnderTheBuildersNameUnlessItIsUnfinished() throws IOException {
+        host.packages.add(SHOP);
+        Files.createDirectories(kept.resolve("release"));
+        Files.createDirectories(kept.resolve("bld"));
+        Files.writeString(kept.resolve("build-info.json"), "{\"builder_name\":\"plain\"}");
+
+        assertThatThrownBy(peer(builders.add("renamed", "detect", "")).open(shop)::join)
+                .hasMessageContaining("was already built with builder 'plain', but that builder is no longer available");
+        assertThatThrownBy(peer(builders.running("exit 7")).open(shop)::join).hasMessageContaining("exit status 7");
+        assertThat(builders.calls()).containsExactly("plain run");
+
+        Files.delete(kept.resolve("bld"));
+        assertThatThrownBy(peer(builders.running("exit 7")).open(shop)::join).hasMessageContaining("exit status 7");
+        assertThat(builders.calls()).containsExactly("plain run", "plain detect", "plain build", "plain run");
+    }
+}

@@ -1,0 +1,106 @@
+package dev.grapevine.docker;
+
+import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.proto.Endpoint;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+
+/**
+ * A connection to the engine, over a Unix socket, TCP or TLS. One thread writes and then reads. An interrupt of that thread closes the
+ * connection, and so may any other thread.
+ *
+ * @param host for the header {@code Host}
+ */
+record EngineSocket(SocketChannel channel, InputStream in, OutputStream out, String host) implements Closeable {
+    private static final int CONNECT_MILLIS = 30_000;
+
+    static EngineSocket open(String endpoint, Optional<DockerSettings.Tls> tls) throws IOException {
+        String[] parts = endpoint.split("://", 2);
+        String scheme = parts.length == 2 ? parts[0] : "";
+        return switch (scheme) {
+            case "unix" -> plain(SocketChannel.open(UnixDomainSocketAddress.of(parts[1])), "docker");
+            case "tcp", "http" -> tcp(address(parts[1]), tls);
+            case "https" ->
+                tcp(
+                        address(parts[1]),
+                        tls.or(() -> Optional.of(
+                                new DockerSettings.Tls(Optional.empty(), Optional.empty(), Optional.empty()))));
+            default -> throw new IOException("the endpoint must begin with unix://, tcp://, http:// or https://");
+        };
+    }
+
+    private static Endpoint address(String text) throws IOException {
+        return Endpoint.parse(text.replaceFirst("/$", ""))
+                .accepted()
+                .orElseThrow(() -> new IOException("'" + text + "' is not host:port"));
+    }
+
+    private static EngineSocket plain(SocketChannel channel, String host) {
+        return new EngineSocket(channel, Channels.newInputStream(channel), Channels.newOutputStream(channel), host);
+    }
+
+    private static EngineSocket tcp(Endpoint address, Optional<DockerSettings.Tls> tls) throws IOException {
+        SocketChannel channel = SocketChannel.open();
+        try {
+            // The wait for a container has no traffic for as long as the container runs.
+            channel.socket().setKeepAlive(true);
+            channel.socket().connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+            if (tls.isEmpty()) {
+                return plain(channel, address.toString());
+            }
+            SSLSocket secured = (SSLSocket) context(tls.get())
+                    .getSocketFactory()
+                    .createSocket(channel.socket(), address.host(), address.port(), true);
+            SSLParameters parameters = secured.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            secured.setSSLParameters(parameters);
+            return new EngineSocket(channel, secured.getInputStream(), secured.getOutputStream(), address.toString());
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    private static SSLContext context(DockerSettings.Tls files) throws IOException {
+        try {
+            KeyManager[] own = files.certificate().isPresent() && files.key().isPresent()
+                    ? new KeyManager[] {
+                        TlsCredentials.ofFiles(
+                                        files.certificate().get(), files.key().get())
+                                .keyManager()
+                    }
+                    : null;
+            TrustManager[] trusted = files.ca()
+                    .map(ca -> new TrustManager[] {
+                        TlsTrust.manager(PemText.read(ca).certificates())
+                    })
+                    .orElse(null);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(own, trusted, null);
+            return context;
+        } catch (GeneralSecurityException | IllegalArgumentException | UncheckedIOException e) {
+            throw new IOException("the files of vm.docker.tls cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}
