@@ -1,11 +1,5 @@
 package dev.grapevine.chaincode;
 
-import dev.grapevine.chaincode.launch.BuildThreads;
-import dev.grapevine.chaincode.server.LauncherContext;
-import dev.grapevine.chaincode.server.ServerSettings;
-import dev.grapevine.chaincode.server.ChaincodeServer;
-import java.util.HashMap;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.chaincode.connection.ChaincodeDialer;
@@ -16,9 +10,13 @@ import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.install.PackageFolder;
+import dev.grapevine.chaincode.launch.BuildThreads;
 import dev.grapevine.chaincode.launch.LaunchContext;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.launch.Launches;
+import dev.grapevine.chaincode.server.ChaincodeServer;
+import dev.grapevine.chaincode.server.LauncherContext;
+import dev.grapevine.chaincode.server.ServerSettings;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.EventLoop;
@@ -26,7 +24,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

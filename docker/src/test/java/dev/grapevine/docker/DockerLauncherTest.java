@@ -57,9 +57,12 @@ class DockerLauncherTest {
 
     /** What the configuration's reader makes of Fabric's sample file. */
     private static final Map<String, Object> HOST_CONFIG = Map.of(
-            "NetworkMode", "host",
-            "Memory", 2147483648L,
-            "LogConfig", Map.of("Type", "json-file", "Config", Map.of("max-size", "50m", "max-file", "5")));
+            "NetworkMode",
+            "host",
+            "Memory",
+            2147483648L,
+            "LogConfig",
+            Map.of("Type", "json-file", "Config", Map.of("max-size", "50m", "max-file", "5")));
 
     private static final List<String> LOGGING = List.of(
             "CORE_CHAINCODE_LOGGING_LEVEL=info",
@@ -71,7 +74,8 @@ class DockerLauncherTest {
     private final TestHost host;
 
     /** The path of a Unix socket may have about 100 characters, which a directory below the project can exceed. */
-    private final Path socket = Files.createTempDirectory(Path.of("/tmp"), "engine").resolve("socket");
+    private final Path socket =
+            Files.createTempDirectory(Path.of("/tmp"), "engine").resolve("socket");
 
     private final String endpoint = engine.listen(socket);
 
@@ -112,7 +116,8 @@ class DockerLauncherTest {
         String name = Names.of("lab", "peer2.org1", id).container();
         eventually(() -> assertThat(engine.containers.get(name))
                 .isNotNull()
-                .matches(container -> container.started.isDone() && !List.of(earlier).contains(container)));
+                .matches(container ->
+                        container.started.isDone() && !List.of(earlier).contains(container)));
         return engine.containers.get(name);
     }
 
@@ -183,7 +188,10 @@ class DockerLauncherTest {
     void aPeerWithNothingButServicesNeverCallsTheEngine() {
         Launches peer = peer();
         PackageId service = host.install(
-                peer, new TestArchive().file("connection.json", "{\"address\": \"a:1\"}").asPackage("ccaas", "a"));
+                peer,
+                new TestArchive()
+                        .file("connection.json", "{\"address\": \"a:1\"}")
+                        .asPackage("ccaas", "a"));
         peer.databaseFiles(service).join();
         peer.stop().join();
 
@@ -197,7 +205,8 @@ class DockerLauncherTest {
         CompletableFuture<ChaincodeStream> waiting = peer.open(id);
         StandInEngine.Container first = started(id);
         first.exit.complete(2);
-        assertThatThrownBy(waiting::join).hasMessageContaining("chaincode registration failed: container exited with 2");
+        assertThatThrownBy(waiting::join)
+                .hasMessageContaining("chaincode registration failed: container exited with 2");
 
         peer.keep(Set.of(id));
         StandInEngine.Container second = started(id, first);
@@ -230,15 +239,17 @@ class DockerLauncherTest {
         IssuedCertificate both = ca.issueTls("engine", List.of("localhost"));
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
-                new KeyManager[] {TlsCredentials.ofPem(both.pem(), both.keyPem()).keyManager()},
+                new KeyManager[] {
+                    TlsCredentials.ofPem(both.pem(), both.keyPem()).keyManager()
+                },
                 new TrustManager[] {TlsTrust.manager(List.of(ca.own().certificate()))},
                 null);
         SSLServerSocket server = (SSLServerSocket)
                 context.getServerSocketFactory().createServerSocket(0, 10, InetAddress.getLoopbackAddress());
         server.setNeedClientAuth(true);
         String address = engine.listen(server);
-        Optional<DockerSettings.Tls> files = Optional.of(
-                new DockerSettings.Tls(file("ca", ca.own().pem()), file("crt", both.pem()), file("key", both.keyPem())));
+        Optional<DockerSettings.Tls> files = Optional.of(new DockerSettings.Tls(
+                file("ca", ca.own().pem()), file("crt", both.pem()), file("key", both.keyPem())));
         engine.images.add(Names.of("lab", "peer2.org1", SHOP.id()).image());
 
         assertThatThrownBy(() -> host.install(peer("tcp://" + address.replace("localhost", "127.0.0.1"), files), SHOP))

@@ -68,8 +68,8 @@ class PlatformTest {
     void nodeIsBuiltAndStartedByTheImagesScriptsIfItHasThem() throws Exception {
         Files.createFile(Files.createDirectories(root.resolve("input/src")).resolve("package.json"));
         program("npm", "echo npm \"$@\" with *");
-        List<String> build = Platform.NODE.buildCommand(
-                new TestArchive().asPackage("node", "a"), DockerSettings.Images.defaults());
+        List<String> build =
+                Platform.NODE.buildCommand(new TestArchive().asPackage("node", "a"), DockerSettings.Images.defaults());
         assertThat(run(build)).containsExactly("npm install --production with package.json");
 
         program("build.sh", "echo built");

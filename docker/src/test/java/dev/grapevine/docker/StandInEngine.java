@@ -159,9 +159,15 @@ final class StandInEngine implements AutoCloseable {
         } else if (path.equals("/images/create") || path.equals("/build")) {
             String error = errors.get(path);
             if (error == null) {
-                images.add(call.query().getOrDefault("t", call.query().get("fromImage") + ":" + call.query().get("tag")));
+                images.add(call.query()
+                        .getOrDefault(
+                                "t",
+                                call.query().get("fromImage") + ":"
+                                        + call.query().get("tag")));
             }
-            String last = error == null ? "{\"stream\":\"done\"}" : "{\"errorDetail\":{\"message\":\"%s\"},\"error\":\"%<s\"}".formatted(error);
+            String last = error == null
+                    ? "{\"stream\":\"done\"}"
+                    : "{\"errorDetail\":{\"message\":\"%s\"},\"error\":\"%<s\"}".formatted(error);
             respond(out, 200, "{\"stream\":\"Step 1: no \\\"error\\\" so far\"}\r\n" + last + "\r\n");
         } else if (path.startsWith("/images/")) {
             boolean known = images.contains(path.substring("/images/".length(), path.length() - "/json".length()));
@@ -181,7 +187,8 @@ final class StandInEngine implements AutoCloseable {
 
     private void create(Call call, OutputStream out) throws IOException {
         String name = call.query().containsKey("name") ? call.query().get("name") : "build" + unnamed.incrementAndGet();
-        if (call.query().containsKey("name") && !images.contains(call.json().field("Image").string())) {
+        if (call.query().containsKey("name")
+                && !images.contains(call.json().field("Image").string())) {
             respond(out, 404, "{\"message\":\"No such image\"}");
         } else if (containers.putIfAbsent(name, new Container(call)) != null) {
             respond(out, 409, "{\"message\":\"Conflict. The container name is already in use\"}");
@@ -198,8 +205,12 @@ final class StandInEngine implements AutoCloseable {
             case "POST attach" -> {
                 out.write(bytes("HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n"));
                 container.exit.get();
-                for (byte character : bytes(output)) {
-                    out.write(ByteBuffer.allocate(9).put((byte) 2).position(4).putInt(1).put(character).array());
+                for (byte[] part : List.of(bytes("\n" + output.charAt(0)), bytes(output.substring(1)))) {
+                    out.write(ByteBuffer.allocate(8)
+                            .put((byte) 2)
+                            .putInt(4, part.length)
+                            .array());
+                    out.write(part);
                 }
             }
             default -> {

@@ -52,7 +52,8 @@ final class Transcript {
     private static String describe(ByteString content) {
         String text = content.toStringUtf8();
         if (text.startsWith("LS0t")) {
-            return "base64 of " + describe(ByteString.copyFrom(Base64.getDecoder().decode(text)));
+            return "base64 of "
+                    + describe(ByteString.copyFrom(Base64.getDecoder().decode(text)));
         }
         return text.startsWith("-----") ? text.lines().findFirst().orElseThrow() : text.replace("\n", "\n    ");
     }

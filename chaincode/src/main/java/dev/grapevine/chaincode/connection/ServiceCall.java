@@ -122,9 +122,10 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage>
     @Override
     public void onClose(Status status, Metadata trailers) {
         Throwable cause = status.getCause();
-        String said = Objects.requireNonNullElse(
+        String said = cause == null
+                ? Objects.requireNonNullElse(
                         status.getDescription(), status.getCode().name())
-                + (cause == null ? "" : ", " + rootMessage(cause));
+                : rootMessage(cause).replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");
         if (stream.ready().isDone()) {
             stream.end("the stream to the chaincode at " + address.address() + " has ended: " + said
                     + "; see the chaincode's log");

@@ -59,7 +59,7 @@ public final class IndexDeclarations {
     private static SortedMap<String, ByteString> metaInf(InstalledPackages packages, PackageId id) {
         try {
             ByteString file = packages.file(id).orElseThrow(() -> new IOException("the package " + id + " is gone"));
-            return ChaincodePackage.read(file).databaseFiles();
+            return ChaincodePackage.installed(id, file).databaseFiles();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -89,8 +89,8 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
         Path home = host.storage().toAbsolutePath().normalize().resolve("externalbuilder");
         Path scratch = home.resolve("scratch");
         Directories.discard(scratch);
-        LauncherContext context =
-                new LauncherContext(server, builds, host.threads().control(), scratch, System.getenv(), GRACE, host.meters());
+        LauncherContext context = new LauncherContext(
+                server, builds, host.threads().control(), scratch, System.getenv(), GRACE, host.meters());
         List<Launcher> launchers = new ArrayList<>();
         launchers.add(new BuilderLauncher(host.launch().builders(), home.resolve("builds"), dialer, context));
         launchers.add(new ServiceLauncher(dialer, TemplateValues.of(context.environment())));

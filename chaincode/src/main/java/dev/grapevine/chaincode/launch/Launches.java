@@ -66,9 +66,9 @@ public final class Launches implements ChaincodeStreams, PackageBuilder {
         return status(id).buildFailed();
     }
 
-    /** See {@link Build#databaseFiles}. Builds the package if that is still to be done, and fails if the build does. */
+    /** See {@link Build#databaseFiles}. Transactions wait for these files, so the wait for a missing build ends as a launch would. */
     public CompletableFuture<SortedMap<String, ByteString>> databaseFiles(PackageId id) {
-        return ask(id, runner -> runner.build().get())
+        return ask(id, PackageRunner::built)
                 .thenApplyAsync(
                         built -> {
                             try {

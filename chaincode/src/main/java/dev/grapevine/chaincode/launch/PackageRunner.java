@@ -91,6 +91,15 @@ final class PackageRunner {
         return current.ready;
     }
 
+    /** The build for a proposal that needs it before the launch. It fails as {@link #open} would. */
+    CompletableFuture<Build> built() {
+        CompletableFuture<Build> result = build.get().copy();
+        Scheduler.Timer timeout = loop.schedule(context.startTimeout(), () -> result.completeExceptionally(timeout()));
+        return result.whenComplete((built, error) -> timeout.cancel()).exceptionally(error -> {
+            throw forClients(LaunchException.of("", error));
+        });
+    }
+
     /** Launches the package when a channel begins to use it, and stops it when none does and its transactions have ended. */
     void use(boolean byAnyChannel) {
         used = byAnyChannel;
@@ -196,14 +205,16 @@ final class PackageRunner {
         context.meters()
                 .counter("chaincode_launch_timeouts", "chaincode", id.text())
                 .increment();
+        failed(current, timeout());
+    }
+
+    private LaunchException timeout() {
         String reason = build.isInProgress()
                 ? "the build has not finished within chaincode.startuptimeout, and goes on"
                 : "the chaincode has not registered within chaincode.startuptimeout; see its log, and check that"
                         + " the address of a service is that of a chaincode, or that a launched chaincode can reach"
                         + " peer.chaincodeAddress";
-        failed(
-                current,
-                new LaunchException("timeout expired while starting chaincode " + id + " for transaction", reason));
+        return new LaunchException("timeout expired while starting chaincode " + id + " for transaction", reason);
     }
 
     private void failed(Launch current, Throwable error) {
@@ -249,13 +260,16 @@ final class PackageRunner {
         launch = null;
         current.timeout.cancel();
         connected(null);
-        current.ready.completeExceptionally(
-                new EndorsementException("could not launch chaincode " + id + ": " + cause.getMessage()));
+        current.ready.completeExceptionally(forClients(cause));
         if (current.instance != null) {
             stopped = current.instance
                     .thenComposeAsync(instance -> instance.stop(cause.reason()), context.threads())
                     .exceptionally(neverStarted -> null);
         }
+    }
+
+    private EndorsementException forClients(LaunchException cause) {
+        return new EndorsementException("could not launch chaincode " + id + ": " + cause.getMessage());
     }
 
     private void cancelRetry() {

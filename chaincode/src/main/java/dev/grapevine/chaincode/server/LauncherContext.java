@@ -1,12 +1,12 @@
 package dev.grapevine.chaincode.server;
 
-import java.time.Duration;
 import dev.grapevine.chaincode.launch.BuildThreads;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Executor;
 

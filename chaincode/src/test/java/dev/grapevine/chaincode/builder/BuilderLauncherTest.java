@@ -41,7 +41,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("system")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BuilderLauncherTest {
-    private static final String METADATA = "{\"type\": \"golang\", \"label\": \"shop\", \"path\": \"$(id)\", \"own\": 1}";
+    private static final String METADATA =
+            "{\"type\": \"golang\", \"label\": \"shop\", \"path\": \"$(id)\", \"own\": 1}";
     private static final ChaincodePackage SHOP = new TestArchive()
             .file("src/main.go", "package main")
             .file("src/tool", ByteString.EMPTY, 04777)
@@ -88,18 +89,27 @@ class BuilderLauncherTest {
         Launches peer = installed(
                 new ExternalBuilder("missing", builders.directory().resolve("missing"), List.of()),
                 builders.add("declining", "detect", "exit 1"),
-                builders.add("first", "detect", "test -f \"$1/src/main.go\" -a -f \"$2/metadata.json\"", "build", """
+                builders.add(
+                        "first",
+                        "detect",
+                        "test -f \"$1/src/main.go\" -a -f \"$2/metadata.json\"",
+                        "build",
+                        """
                         for each in "$@"; do basename "$each"; done >"$NOTES/arguments"
                         cp -p "$1/src/tool" "$2/metadata.json" "$3"
-                        """, "release", """
+                        """,
+                        "release",
+                        """
                         test -f "$1/tool" && mkdir -p "$2/statedb/couchdb/indexes"
                         echo {} >"$2/statedb/couchdb/indexes/released.json"
                         """),
                 builders.add("second", "detect", "", "build", ""));
 
-        assertThat(builders.calls()).containsExactly("declining detect", "first detect", "first build", "first release");
+        assertThat(builders.calls())
+                .containsExactly("declining detect", "first detect", "first build", "first release");
         assertThat(builders.note("arguments").lines()).containsExactly("src", "metadata", "bld");
-        assertThat(list(kept)).map(entry -> entry.getFileName().toString())
+        assertThat(list(kept))
+                .map(entry -> entry.getFileName().toString())
                 .containsExactlyInAnyOrder("build-info.json", "bld", "release");
         assertThat(kept.resolve("build-info.json")).hasContent("{\"builder_name\":\"first\"}");
         assertThat(kept.resolve("bld/metadata.json")).hasContent(METADATA);
@@ -113,7 +123,9 @@ class BuilderLauncherTest {
     void aServiceThatNoBuilderAcceptsGoesToTheBuiltInLauncher() throws IOException {
         host.install(
                 peer(builders.add("declining", "detect", "exit 1")),
-                new TestArchive().file("connection.json", "{\"address\": \"a:1\"}").asPackage("ccaas", "service"));
+                new TestArchive()
+                        .file("connection.json", "{\"address\": \"a:1\"}")
+                        .asPackage("ccaas", "service"));
 
         assertThat(builders.calls()).containsExactly("declining detect");
         assertThat(list(builds)).isEmpty();
@@ -122,9 +134,10 @@ class BuilderLauncherTest {
     @Test
     void programsGetOnlyTheUsualVariablesAndThoseThatArePropagated() throws IOException {
         host.environment.putAll(Map.of("TMPDIR", "/t", "HOME", "/h", "WANTED", "yes", "SECRET", "no"));
-        Path path = builders.add("env", "detect", "", "build", "env >\"$NOTES/env\"").path();
+        Path path = builders.add("mine", "detect", "", "build", "env >\"$NOTES/env\"")
+                .path();
 
-        installed(new ExternalBuilder("env", path, List.of("WANTED", "UNSET")));
+        installed(new ExternalBuilder("mine", path, List.of("WANTED", "UNSET")));
 
         assertThat(builders.note("env").lines())
                 .as("but for what the shell sets itself")
@@ -137,8 +150,7 @@ class BuilderLauncherTest {
         Launches peer = peer(
                 builders.add("broken", "detect", "", "build", """
                         mkdir "$1/cache" && touch "$1/cache/module" && chmod 555 "$1/cache"
-                        echo 'the beginning' >&2; seq 100 >&2; printf 'main.go:1: syntax error' >&2; exit 3"""),
-                builders.add("next", "detect", "", "build", ""));
+                        echo 'the beginning' >&2; seq 100 >&2; printf 'main.go:1: syntax error' >&2; exit 3"""), builders.add("next", "detect", "", "build", ""));
 
         assertThatThrownBy(() -> host.install(peer, SHOP))
                 .hasMessageContaining("could not build chaincode: external builder failed: external builder failed to"
@@ -172,7 +184,8 @@ class BuilderLauncherTest {
         Path outside = builders.directory().resolve("x");
 
         for (String name : List.of("../x", "src/../../../x", outside.toString())) {
-            assertThatThrownBy(() -> host.install(peer, new TestArchive().file(name, "x").asPackage("golang", "a")))
+            assertThatThrownBy(() ->
+                            host.install(peer, new TestArchive().file(name, "x").asPackage("golang", "a")))
                     .hasMessageContaining("tar contains the absolute or escaping path");
         }
         ChaincodePackage throughALink = new TestArchive()
@@ -192,7 +205,8 @@ class BuilderLauncherTest {
             installed(builders.add("service", "detect", "", "build", "", "run", RUN, "release", """
                     mkdir -p "$2/chaincode/server"
                     echo '{"address": "127.0.0.1:%d", "dial_timeout": 60000000000}' >"$2/chaincode/server/connection.json"
-                    """.formatted(service.getLocalPort())));
+                    """.formatted(
+                            service.getLocalPort())));
 
             peer(builders.add("another", "detect", "")).keep(Set.of(shop));
 
@@ -223,12 +237,15 @@ class BuilderLauncherTest {
         try (TestShim chaincode = builders.register(1)) {
             assertThat(stream.join().isOpen()).isTrue();
         }
-        assertThat(builders.note("arguments").lines()).containsExactly(kept.resolve("bld").toString(), "-rw-------");
+        assertThat(builders.note("arguments").lines())
+                .containsExactly(kept.resolve("bld").toString(), "-rw-------");
         GoJson file = GoJson.parse("chaincode.json", ByteString.copyFromUtf8(builders.note("launch-1")));
         assertThat(file.members())
                 .containsOnlyKeys("chaincode_id", "peer_address", "client_cert", "client_key", "root_cert", "mspid");
         assertThat(file.field("mspid").string()).isEqualTo("Org1MSP");
-        assertThat(peer.databaseFiles(shop).join()).as("a builder without release").isEmpty();
+        assertThat(peer.databaseFiles(shop).join())
+                .as("a builder without release")
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -349,7 +366,8 @@ class BuilderLauncherTest {
         Files.writeString(kept.resolve("build-info.json"), "{\"builder_name\":\"plain\"}");
 
         assertThatThrownBy(peer(builders.add("renamed", "detect", "")).open(shop)::join)
-                .hasMessageContaining("was already built with builder 'plain', but that builder is no longer available");
+                .hasMessageContaining(
+                        "was already built with builder 'plain', but that builder is no longer available");
         assertThatThrownBy(peer(builders.running("exit 7")).open(shop)::join).hasMessageContaining("exit status 7");
         assertThat(builders.calls()).containsExactly("plain run");
 

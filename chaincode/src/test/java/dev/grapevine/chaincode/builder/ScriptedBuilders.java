@@ -23,11 +23,12 @@ public record ScriptedBuilders(Path directory) {
 
     public static final String RUN = HAND_OVER + "exec sleep 600";
 
-    /** @param programs the name and the script of each program */
+    /** Writes a builder from the name and the script of each of its programs. */
     public ExternalBuilder add(String name, String... programs) throws IOException {
         Path bin = Files.createDirectories(directory.resolve(name).resolve("bin"));
         for (int i = 0; i < programs.length; i += 2) {
-            String head = "#!/bin/sh\nNOTES='%s'\necho '%s %s' >>\"$NOTES/calls\"\n".formatted(directory, name, programs[i]);
+            String head =
+                    "#!/bin/sh\nNOTES='%s'\necho '%s %s' >>\"$NOTES/calls\"\n".formatted(directory, name, programs[i]);
             Files.setPosixFilePermissions(
                     Files.writeString(bin.resolve(programs[i]), head + programs[i + 1] + "\n"),
                     PosixFilePermissions.fromString("rwx------"));

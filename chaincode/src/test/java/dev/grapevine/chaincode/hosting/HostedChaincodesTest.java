@@ -1,6 +1,5 @@
 package dev.grapevine.chaincode.hosting;
 
-import dev.grapevine.proto.MspId;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -26,6 +25,7 @@ import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -86,8 +86,8 @@ class HostedChaincodesTest {
                         Meters.NONE,
                         new EndorserMetrics(Meters.NONE),
                         (name, sets) -> CompletableFuture.completedFuture(null),
-                        (name, chaincodes) ->
-                                announced = chaincodes.stream().map(Chaincode::getName).toList()),
+                        (name, chaincodes) -> announced =
+                                chaincodes.stream().map(Chaincode::getName).toList()),
                 JoinedChannels.of(List.of(channel)),
                 channel);
         peer.review();
@@ -160,12 +160,15 @@ class HostedChaincodesTest {
                 .file("connection.json", "{\"address\": \"127.0.0.1:" + Ports.free() + "\"}")
                 .asPackage("ccaas", "shop");
         channel.commit("shop", "escc", service.id());
-        start(new ServerSettings("localhost", "127.0.0.1:" + port, "", false), true, builders.add("no", "detect", "exit 1"));
+        start(
+                new ServerSettings("localhost", "127.0.0.1:" + port, "", false),
+                true,
+                builders.add("no", "detect", "exit 1"));
 
         assertThat(install(service).join().getStatus()).isEqualTo(200);
         assertThat(call("shop").join().getMessage()).contains("connection to " + service.id() + " failed");
 
-        new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1")).close();
+        new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
     }
 
     @Test

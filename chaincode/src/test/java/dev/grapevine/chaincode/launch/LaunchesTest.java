@@ -179,6 +179,7 @@ class LaunchesTest {
     void aLongBuildDelaysNoOtherChaincodeAndOutlivesTheProposalsThatWaitForIt() {
         buildsAtOnce = false;
         use(shop);
+        CompletableFuture<?> indexes = launches.databaseFiles(shop);
         CompletableFuture<ChaincodeStream> waiting = propose(shop);
         buildsAtOnce = true;
 
@@ -189,6 +190,7 @@ class LaunchesTest {
 
         time.runFor(START_TIMEOUT.plusSeconds(5));
         assertThat(failure(waiting)).contains("timeout expired while starting chaincode", "the build has not finished");
+        assertThat(failure(indexes)).isEqualTo(failure(waiting));
         builds.get(0).complete(built(shop));
         settle();
         assertThat(builds).hasSize(2);

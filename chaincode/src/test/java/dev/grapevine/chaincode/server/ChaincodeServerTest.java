@@ -78,11 +78,12 @@ class ChaincodeServerTest {
     @Test
     void aTakenPortMattersOnlyToALaunchAndIsTriedAgain() throws IOException {
         ChaincodeServer server;
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server = host.server(new ServerSettings("peer0", "127.0.0.1:" + taken.getLocalPort(), "", false), false);
             assertThatIOException()
                     .isThrownBy(() -> server.expect(SHOP))
-                    .withMessageContainingAll("cannot listen for chaincode at 127.0.0.1:", "peer.chaincodeListenAddress");
+                    .withMessageContainingAll(
+                            "cannot listen for chaincode at 127.0.0.1:", "peer.chaincodeListenAddress");
         }
 
         assertThat(server.expect(SHOP).ready()).isNotDone();
@@ -120,9 +121,11 @@ class ChaincodeServerTest {
         ByteString ca = launch.connection().tls().orElseThrow().ca();
         PeerConnection.Tls foreign = new EphemeralCa().client();
 
-        assertThat(dial(launch, Optional.of(new PeerConnection.Tls(ByteString.EMPTY, ByteString.EMPTY, ca))).end())
+        assertThat(dial(launch, Optional.of(new PeerConnection.Tls(ByteString.EMPTY, ByteString.EMPTY, ca)))
+                        .end())
                 .contains("UNAVAILABLE");
-        assertThat(dial(launch, Optional.of(new PeerConnection.Tls(foreign.certificate(), foreign.key(), ca))).end())
+        assertThat(dial(launch, Optional.of(new PeerConnection.Tls(foreign.certificate(), foreign.key(), ca)))
+                        .end())
                 .contains("UNAVAILABLE");
         assertThat(dial(other).end()).contains("UNKNOWN", "belongs to a different chaincode");
         assertThat(dial(earlier).end()).contains("UNKNOWN", "not found in registry");

@@ -109,8 +109,10 @@ final class ListCommand implements Runnable {
                 .build());
         entry.put("package_id", status.getPackageId())
                 .put("connected", status.getConnected())
+                .put("phase", status.getPhase())
                 .put("fault", status.getFault());
-        lines.add("    " + (status.getConnected() ? "connected to " + status.getPackageId() : "not connected")
+        String phase = status.getPhase().isEmpty() ? "" : status.getPhase() + ", ";
+        lines.add("    " + phase + (status.getConnected() ? "connected to " + status.getPackageId() : "not connected")
                 + (status.getFault().isEmpty() ? "" : ": " + status.getFault()));
     }
 }

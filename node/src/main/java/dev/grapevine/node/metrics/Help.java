@@ -50,7 +50,9 @@ final class Help {
             Map.entry("endorser_proposal_duration", "Seconds to process a proposal after its checks."),
             Map.entry("chaincode_connected", "1 while the stream to a chaincode package is open, else 0."),
             Map.entry("chaincode_launch_duration", "Seconds of an attempt to launch a chaincode or connect to it."),
-            Map.entry("dockercontroller_chaincode_container_build_duration", "Seconds to build the image of a chaincode."),
+            Map.entry(
+                    "dockercontroller_chaincode_container_build_duration",
+                    "Seconds to build the image of a chaincode."),
             Map.entry("node_broken_invariants", "Internal errors caught on the event loop."),
             Map.entry("process_cpu_seconds_total", "CPU time of this process in seconds."),
             Map.entry("process_open_fds", "Open file descriptors."),

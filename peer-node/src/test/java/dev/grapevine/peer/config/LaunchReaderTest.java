@@ -68,7 +68,8 @@ class LaunchReaderTest {
                 .containsExactly(
                         new ExternalBuilder("mine", Path.of("/b"), List.of("A", "B")),
                         new ExternalBuilder("c", Path.of("/c"), List.of()));
-        assertThat(read(Map.of("CORE_CHAINCODE_EXTERNALBUILDERS", "[]")).builders()).isEmpty();
+        assertThat(read(Map.of("CORE_CHAINCODE_EXTERNALBUILDERS", "[]")).builders())
+                .isEmpty();
     }
 
     @Test
@@ -79,14 +80,22 @@ class LaunchReaderTest {
         DockerSettings docker = (DockerSettings) launch.others().get(0);
         assertThat(docker.hostConfig())
                 .isEqualTo(Map.of(
-                        "NetworkMode", "fabric_test",
-                        "CapDrop", List.of("NET_RAW"),
-                        "CpusetCpus", "0-1",
-                        "Memory", 2147483648L,
-                        "MemorySwappiness", 0L,
-                        "OomKillDisable", false,
-                        "ReadonlyRootfs", false,
-                        "LogConfig", Map.of("Type", "json-file", "Config", Map.of("max-size", "50m", "max-file", "5"))));
+                        "NetworkMode",
+                        "fabric_test",
+                        "CapDrop",
+                        List.of("NET_RAW"),
+                        "CpusetCpus",
+                        "0-1",
+                        "Memory",
+                        2147483648L,
+                        "MemorySwappiness",
+                        0L,
+                        "OomKillDisable",
+                        false,
+                        "ReadonlyRootfs",
+                        false,
+                        "LogConfig",
+                        Map.of("Type", "json-file", "Config", Map.of("max-size", "50m", "max-file", "5"))));
         assertThat(docker.environment())
                 .containsExactly(
                         "CORE_CHAINCODE_LOGGING_LEVEL=info",
