@@ -91,7 +91,8 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
         try {
             return Optional.of(engine.attach(names.container()));
         } catch (IOException e) {
-            log.warn("cannot read the output of the container {}: {}", names.container(), Printable.reason(e));
+            log.warn(
+                    "Cannot read a container's output: container={} reason={}", names.container(), Printable.reason(e));
             return Optional.empty();
         }
     }
@@ -112,7 +113,7 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
         try {
             engine.stopAndRemove(names.container());
         } catch (IOException e) {
-            log.warn("cannot remove the container {}: {}", names.container(), Printable.reason(e));
+            log.warn("Cannot remove a container: container={} reason={}", names.container(), Printable.reason(e));
         }
     }
 
@@ -155,7 +156,7 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
                 Engine.copyOutput(attached, output);
             } catch (IOException e) {
                 log.debug(
-                        "the output of the container {} has ended: {}",
+                        "A container's output has ended: container={} reason={}",
                         container.names().container(),
                         e.toString());
             }

@@ -203,7 +203,7 @@ final class Engine {
                 call("POST", of(container, step), null, BRIEF).close();
             } catch (RefusedException e) {
                 // The removal is forced, and only its outcome matters.
-                log.debug("{} of the container {}: {}", step, container, e.getMessage());
+                log.debug("Docker call failed: step={} container={} reason={}", step, container, e.getMessage());
             }
         }
         remove(container);

@@ -178,7 +178,7 @@ final class Exchange implements Closeable {
         try {
             socket.close();
         } catch (IOException e) {
-            log.debug("a connection to the engine did not close: {}", e.toString());
+            log.debug("Cannot close a connection to the Docker engine: {}", e.toString());
         }
     }
 

@@ -21,7 +21,7 @@ record ImageBuild(DockerSettings settings, Engine engine, LauncherContext contex
     private static final Logger log = LoggerFactory.getLogger(ImageBuild.class);
 
     void run(ChaincodePackage source, String image) throws IOException {
-        log.info("building chaincode: package={} image={}", source.id(), image);
+        log.info("Building chaincode: package={} image={}", source.id(), image);
         Path work = context.newScratchDirectory("docker");
         try {
             Path result = work.resolve(RESULT);
@@ -76,7 +76,7 @@ record ImageBuild(DockerSettings settings, Engine engine, LauncherContext contex
     private void pullIfMissing(String image) throws IOException {
         try {
             if (!engine.hasImage(image)) {
-                log.info("pulling the image {}", image);
+                log.info("Pulling an image: {}", image);
                 engine.pull(image);
             }
         } catch (IOException e) {
@@ -90,7 +90,7 @@ record ImageBuild(DockerSettings settings, Engine engine, LauncherContext contex
         try {
             engine.remove(container);
         } catch (IOException e) {
-            log.warn("cannot remove the build container {}: {}", container, Printable.reason(e));
+            log.warn("Cannot remove a build container: container={} reason={}", container, Printable.reason(e));
         }
         if (interrupted) {
             Thread.currentThread().interrupt();

@@ -84,7 +84,7 @@ public final class BuilderLauncher implements Launcher {
             unpack(source, work);
             for (ExternalBuilder builder : present) {
                 if (detects(builder, work)) {
-                    log.info("building chaincode: package={} builder={}", source.id(), builder.name());
+                    log.info("Building chaincode: package={} builder={}", source.id(), builder.name());
                     return context.builds().compile(() -> {
                         compile(builder, work);
                         kept.keep(work, builder.name());
@@ -114,7 +114,7 @@ public final class BuilderLauncher implements Launcher {
         try {
             return start(builder, "detect", work, SOURCE, METADATA).await() == 0;
         } catch (IOException e) {
-            log.warn("skipping the external builder {}: {}", builder.name(), Printable.reason(e));
+            log.warn("Skipping an external builder: builder={} reason={}", builder.name(), Printable.reason(e));
             return false;
         }
     }

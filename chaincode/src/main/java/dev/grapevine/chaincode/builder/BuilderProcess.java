@@ -120,7 +120,7 @@ final class BuilderProcess {
             program.destroyForcibly();
             descendants.forEach(ProcessHandle::destroyForcibly);
             if (!awaitExit()) {
-                log.warn("process {} or one of its descendants has survived SIGKILL", program.pid());
+                log.warn("A builder process or one of its descendants survived SIGKILL: pid={}", program.pid());
             }
         }
     }

@@ -130,9 +130,9 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage>
             stream.end("the stream to the chaincode at " + address.address() + " has ended: " + said
                     + "; see the chaincode's log");
         } else if (cause instanceof SSLException || (cause != null && cause.getCause() instanceof SSLException)) {
-            stream.end(
-                    "TLS with " + address.address() + " fails: " + said
-                            + "; deploy the chaincode with the authority of its certificate, under a host name in that certificate, and with a client certificate if it asks for one");
+            stream.end("TLS with " + address.address() + " fails: " + said
+                    + "; deploy the chaincode with the CA of its certificate, with a host name from that"
+                    + " certificate, and with a client certificate if it requires one");
         } else {
             stream.end(unreachable(said));
         }

@@ -82,7 +82,7 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
                 Comparators.max(settings.installTimeout(), host.timeouts().execute()));
         devAddress = settings.server().devMode() ? Optional.of(server.open()) : Optional.empty();
         devAddress.ifPresent(address ->
-                log.warn("chaincode dev mode is on: whoever reaches {} can register as any chaincode", address));
+                log.warn("Chaincode dev mode is on: anyone who can reach {} can register as any chaincode", address));
     }
 
     private Launcher launcher(ChaincodeHost host, ChaincodeDialer dialer) throws IOException {
@@ -149,7 +149,7 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
         CompletableFuture.allOf(launches.stop(), builds.stop())
                 .orTimeout(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(late -> {
-                    log.warn("some chaincodes or builds have not stopped within {} s", STOP_TIMEOUT.toSeconds());
+                    log.warn("Some chaincodes or builds did not stop within {} s", STOP_TIMEOUT.toSeconds());
                     return null;
                 })
                 .join();

@@ -143,8 +143,8 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         String said = answer.isOfChaincode() ? "" : answer.response().getMessage();
         if (said.endsWith(ChaincodeStream.TERMINATED)) {
             return Answer.refusal("chaincode " + proposal.chaincode()
-                    + " has gone in the middle of the transaction; see its log and the peer's, and start it again: "
-                    + said);
+                    + " disconnected in the middle of the transaction; see its log and the peer's, and start"
+                    + " it again: " + said);
         }
         return said.endsWith(ChaincodeStream.TIMEOUT)
                 ? Answer.refusal("chaincode " + proposal.chaincode()
@@ -176,7 +176,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
             throw unavailable;
         }
         if (!(cause instanceof ProposalException)) {
-            log.error("a proposal could not be carried out", cause);
+            log.error("A proposal failed unexpectedly", cause);
         }
         throw Status.UNKNOWN.withDescription(EndorsementException.text(failure)).asRuntimeException();
     }

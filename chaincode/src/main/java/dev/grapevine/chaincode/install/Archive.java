@@ -152,7 +152,7 @@ public final class Archive {
                 if (isFileOrDirectory(entry)) {
                     visitor.visit(entry, tar);
                 } else if (!limits.skipsLinks() || !(entry.isSymbolicLink() || entry.isLink())) {
-                    throw new IOException("'" + entry.getName() + "' is no regular file");
+                    throw new IOException("'" + entry.getName() + "' is not a regular file");
                 }
                 tar.transferTo(OutputStream.nullOutputStream());
             }
@@ -168,7 +168,7 @@ public final class Archive {
     }
 
     private static IOException tooLarge(TarArchiveEntry entry, String limit) {
-        return new IOException("at '" + entry.getName() + "' the archive unpacks to more than a package may: " + limit);
+        return new IOException("at '" + entry.getName() + "' the unpacked archive exceeds the package limit: " + limit);
     }
 
     /** Bounds the long names and extended headers of one entry, which the library holds in memory and reads recursively. */
@@ -193,7 +193,7 @@ public final class Archive {
             try {
                 return tar.getNextEntry();
             } catch (IOException | RuntimeException e) {
-                throw new IOException("it is no tar archive: " + e.getMessage(), e);
+                throw new IOException("it is not a tar archive: " + e.getMessage(), e);
             } finally {
                 extended += Math.max(0, MAX_BYTES - left - USUAL_BYTES);
                 left = Long.MAX_VALUE;

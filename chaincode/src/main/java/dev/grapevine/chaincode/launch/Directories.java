@@ -32,7 +32,7 @@ public final class Directories {
         try {
             delete(tree);
         } catch (IOException e) {
-            log.warn("cannot remove the scratch files in {}: {}", tree, e.toString());
+            log.warn("Cannot remove scratch files: directory={} reason={}", tree, e.toString());
         }
     }
 }

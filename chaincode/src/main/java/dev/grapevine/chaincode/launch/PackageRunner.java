@@ -116,7 +116,7 @@ final class PackageRunner {
     private void release(Launch unused) {
         boolean busy = stream == null ? unused.awaited : !stream.isIdle();
         if (!used && launch == unused && !busy) {
-            log.info("stopping chaincode {}: {}", id, UNUSED);
+            log.info("Stopping chaincode: package={} reason={}", id, UNUSED);
             stop(UNUSED);
         }
     }
@@ -191,7 +191,7 @@ final class PackageRunner {
     }
 
     private void registered(Launch current, ChaincodeStream open) {
-        log.info("chaincode {} is connected", id);
+        log.info("Chaincode connected: package={}", id);
         current.timeout.cancel();
         measure(current, true);
         failure = "";
@@ -241,7 +241,7 @@ final class PackageRunner {
         }
         end(current, cause);
         if (isNew) {
-            log.warn("chaincode {} cannot be used: {}", id, Printable.lines(failure));
+            log.warn("Chaincode is unavailable: package={} reason={}", id, Printable.lines(failure));
             logOutput(current);
         }
     }
@@ -250,7 +250,7 @@ final class PackageRunner {
         if (current.instance != null) {
             CompletableFuture<Void> unused = current.instance.thenAcceptBoth(stopped, (instance, gone) -> {
                 if (!instance.lastOutput().isEmpty()) {
-                    log.warn("last output of chaincode {}:\n{}", id, Printable.lines(instance.lastOutput()));
+                    log.warn("Last output of chaincode {}:\n{}", id, Printable.lines(instance.lastOutput()));
                 }
             });
         }

@@ -124,7 +124,7 @@ public final class ChaincodeServer implements AutoCloseable {
                     e);
         }
         Endpoint address = advertised.port() == 0 ? new Endpoint(advertised.host(), server.getPort()) : advertised;
-        log.info("listening for chaincode: port={} address={} tls={}", server.getPort(), address, tls);
+        log.info("Listening for chaincode: port={} address={} tls={}", server.getPort(), address, tls);
         return new Open(server, address, ca);
     }
 
@@ -141,7 +141,7 @@ public final class ChaincodeServer implements AutoCloseable {
         long now = System.nanoTime();
         long last = lastLogged.get();
         if (now - last >= LOG_INTERVAL_NANOS && lastLogged.compareAndSet(last, now)) {
-            log.warn("refused a chaincode's registration: from={} reason={}", from, reason);
+            log.warn("Refused a chaincode's registration: from={} reason={}", from, reason);
         }
     }
 

@@ -192,7 +192,7 @@ class BuilderLauncherTest {
                 .link("src", builders.directory().toString())
                 .file("src/x", "x")
                 .asPackage("golang", "a");
-        assertThatThrownBy(() -> host.install(peer, throughALink)).hasMessageContaining("'src' is no regular file");
+        assertThatThrownBy(() -> host.install(peer, throughALink)).hasMessageContaining("'src' is not a regular file");
 
         assertThat(outside).doesNotExist();
         assertThat(builders.calls()).isEmpty();

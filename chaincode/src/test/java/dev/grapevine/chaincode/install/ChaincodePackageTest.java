@@ -116,7 +116,7 @@ class ChaincodePackageTest {
     @Test
     @Tag("endorsement-35")
     void holdsNoLinks() throws IOException {
-        refused(with("metadata.json", '2', "").packed(), "no regular file");
+        refused(with("metadata.json", '2', "").packed(), "not a regular file");
     }
 
     @Test
@@ -128,12 +128,12 @@ class ChaincodePackageTest {
         header[156] = '0';
         tar.writeBytes(header);
 
-        refused(packed(), "more than");
+        refused(packed(), "exceeds the package limit");
     }
 
     @Test
     void isRefusedWhenLittleUnpacksToMuch() throws IOException {
-        refused(with("code.tar.gz", '0', "\0".repeat(8 << 20)).packed(), "more than");
+        refused(with("code.tar.gz", '0', "\0".repeat(8 << 20)).packed(), "exceeds the package limit");
     }
 
     @Test
@@ -143,7 +143,7 @@ class ChaincodePackageTest {
         put(header, 124, "-1");
         tar.writeBytes(header);
 
-        refused(packed(), "no tar archive");
+        refused(packed(), "not a tar archive");
     }
 
     private ChaincodePackage service(String name, String json) throws IOException {

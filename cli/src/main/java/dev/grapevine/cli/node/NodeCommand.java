@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 /** Runs a ledger peer. */
 @Command(
         name = "node",
-        description = "Set up and run a ledger peer.",
+        description = "Set up and run a peer.",
         subcommands = InitCommand.class,
         mixinStandardHelpOptions = true)
 public final class NodeCommand {
@@ -39,8 +39,8 @@ public final class NodeCommand {
     @Command(
             name = "start",
             description = {
-                "Run a ledger peer until it is told to end.",
-                "Its configuration is that of a Fabric peer: core.yaml and the CORE_… environment."
+                "Run a peer until it is stopped.",
+                "It reads Fabric's core.yaml and CORE_… environment variables."
             },
             mixinStandardHelpOptions = true)
     int start(
@@ -48,7 +48,7 @@ public final class NodeCommand {
                             names = "--config",
                             paramLabel = "FILE",
                             description =
-                                    "Its core.yaml; without, the one in FABRIC_CFG_PATH or in the current folder.")
+                                    "The peer's core.yaml; by default the one in FABRIC_CFG_PATH or the current directory.")
                     @Nullable
                     Path file,
             @Option(
@@ -92,8 +92,7 @@ public final class NodeCommand {
     /** At once, as if killed: nothing that was committed is lost, and an end in good order may need memory. */
     private static void end(OutOfMemoryError failure) {
         LOG.error(
-                "memory has run out: {}. The node ends, to be started again; if this happens often, give it more with"
-                        + " -Xmx",
+                "Out of memory: {}. The process exits so that it can be restarted; if this recurs, raise" + " -Xmx",
                 failure.getMessage());
         Runtime.getRuntime().halt(OUT_OF_MEMORY);
     }
@@ -118,7 +117,7 @@ public final class NodeCommand {
     private static Path in(Path folder) {
         Path file = folder.resolve("core.yaml");
         if (!Files.isRegularFile(file)) {
-            throw new CommandFailure("there is no " + file + "; give --config or set FABRIC_CFG_PATH to its folder");
+            throw new CommandFailure("there is no " + file + "; give --config or set FABRIC_CFG_PATH to its directory");
         }
         return file;
     }
@@ -137,6 +136,7 @@ public final class NodeCommand {
         return Endpoint.parseListening(text)
                 .accepted()
                 .map(Endpoint::toListen)
-                .orElseThrow(() -> new CommandFailure("'" + text + "' is no address; it must be like 127.0.0.1:7050"));
+                .orElseThrow(() ->
+                        new CommandFailure("'" + text + "' is not a valid address; it must be like 127.0.0.1:7050"));
     }
 }

@@ -291,7 +291,7 @@ class ChaincodeOnPeersTest {
             lost = org1.propose("frail", "hang");
             next(frail.hanging);
         }
-        assertThat(refusal(lost)).startsWith("chaincode frail has gone").endsWith("chaincode stream terminated");
+        assertThat(refusal(lost)).startsWith("chaincode frail disconnected").endsWith("chaincode stream terminated");
         assertThat(fail(org1.run("query", "-n", "frail", "get", "key")))
                 .contains(org1.address + " of Org1MSP", "no chaincode answers at localhost:" + port, "start it there");
 
