@@ -82,8 +82,9 @@
     <lint.newer/>
     <!-- Nullness is checked in every package of the main code. The fields that picocli fills count as initialised. -->
     <lint.nullness>-XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</lint.nullness>
-    <!-- Most test JVMs exit before the optimising compiler has paid for its work. Modules with long simulations clear this property. -->
+    <!-- Tests that mostly wait for sockets exit before C2 has paid for its work. Modules whose tests mostly compute select C2, with little inlining. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
+    <test.jvm.c2>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600</test.jvm.c2>
     <test.jvm.arguments>-Xmx1g -XX:+UseSerialGC -Dfile.encoding=UTF-8</test.jvm.arguments>
     <!-- Another folder leaves the tests out and keeps the fixtures, which the simulator needs. -->
     <tests.dir>src/test/java</tests.dir>

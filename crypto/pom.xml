@@ -12,6 +12,10 @@
   <name>Grapevine crypto</name>
   <description>Fabric's identities, policies and channel configurations, and the verification of blocks</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>

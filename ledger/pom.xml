@@ -15,6 +15,7 @@
   <properties>
     <!-- Other modules wait for this one, and its tests take long: two JVMs run them. -->
     <forkCount>2</forkCount>
+    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
   </properties>
 
   <dependencies>

@@ -15,7 +15,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <dependencyLock.skipLock>false</dependencyLock.skipLock>
-    <test.jvm.compiler/>
+    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
   </properties>
 
   <dependencies>

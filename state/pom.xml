@@ -12,6 +12,10 @@
   <name>Grapevine state</name>
   <description>Missing blocks, state transfer and the stream of the ordering service</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId></dependency>

@@ -28,6 +28,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.zip.GZIPInputStream;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The native provider that is shipped with the command says what Bouncy Castle says. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
+@Tag("system")
 class SignatureProvidersTest {
     private static final SignatureProvider BOUNCY_CASTLE = SignatureProvider.bouncyCastle();
     private static final SignatureProvider NATIVE = SignatureProvider.named("accp");

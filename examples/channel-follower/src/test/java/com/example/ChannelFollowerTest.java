@@ -19,12 +19,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program of docs/embed.md is this project, and it works as the page says. */
 @Timeout(60)
+@Tag("system")
 class ChannelFollowerTest {
     private static final Path PAGE = Path.of("../../docs/embed.md");
 

@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members, each a process of its own, of which the one is killed that runs a job. */
 @Timeout(120)
+@Tag("system")
 class JobSchedulerTest {
     private final BlockingQueue<String> printed = new LinkedBlockingQueue<>();
     private final List<Process> members = new ArrayList<>();

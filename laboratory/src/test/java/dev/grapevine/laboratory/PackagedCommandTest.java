@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The command as it is shipped: a jar and the libraries beside it. Maven runs this once they are there. */
 @Timeout(300)
+@Tag("system")
 class PackagedCommandTest {
     private static final Path HOME = Path.of("..", "cli", "target");
 

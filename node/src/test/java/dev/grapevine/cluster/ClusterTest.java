@@ -18,10 +18,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program uses a cluster, over real links. */
+@Tag("system")
 class ClusterTest {
     private static final ByteString WORD = ByteString.copyFromUtf8("word");
     private static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -13,10 +13,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.MembershipRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program that wants membership and messages depends on this module alone. */
+@Tag("system")
 class GossipMemberTest {
     @Test
     void twoMembersFindEachOtherSendMessagesAndNoticeTheOthersEnd(@TempDir Path folder) throws Exception {

@@ -24,10 +24,12 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data that programs share through real links. */
+@Tag("system")
 class SharedDataTest {
     private static final ByteString ADDRESS = ByteString.copyFromUtf8("10.0.0.1:80");
     private static final ByteString OTHER = ByteString.copyFromUtf8("10.0.0.2:80");

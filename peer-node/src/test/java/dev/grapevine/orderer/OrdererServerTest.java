@@ -61,12 +61,14 @@ import org.hyperledger.fabric.protos.orderer.BatchSize;
 import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole way with real certificates: submitted over mutual TLS, ordered, pulled by the deliver client and verified. */
 @Timeout(120)
+@Tag("system")
 class OrdererServerTest {
     private static final ChannelId CHANNEL = new ChannelId("mychannel");
     private static final SignatureProvider PROVIDER = SignatureProvider.bouncyCastle();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.PkiId;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the first version offered to programs and later ones call otherwise. */
 @SuppressWarnings("deprecation")
 @Timeout(60)
+@Tag("system")
 class DeprecatedCallsTest {
     @Test
     void goOnWorking(@TempDir Path folder) throws Exception {

@@ -30,12 +30,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Excluded peers are kept out over real connections: with TLS certificates that are good all the while. */
 @Timeout(60)
+@Tag("system")
 class ExclusionTest {
     @TempDir
     Path folder;

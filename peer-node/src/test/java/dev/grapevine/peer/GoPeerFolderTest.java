@@ -23,12 +23,14 @@ import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer is started with the identity and the folder of a Go peer. */
+@Tag("system")
 class GoPeerFolderTest {
     private static final ChannelId LAB = new ChannelId("lab");
     private static final ChannelId OTHER = new ChannelId("other");

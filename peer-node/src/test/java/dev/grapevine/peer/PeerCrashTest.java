@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * each so often. {@code LedgerCrashTest} shows that this needs the sync of the log.
  */
 @Timeout(600)
+@Tag("system")
 class PeerCrashTest {
     private static final int PEERS = 2;
     private static final int KILLS = Integer.getInteger("grapevine.kills", 5);

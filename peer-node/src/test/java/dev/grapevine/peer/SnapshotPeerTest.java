@@ -14,10 +14,12 @@ import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.peer.SignedSnapshotRequest;
 import org.hyperledger.fabric.protos.peer.SnapshotGrpc;
 import org.hyperledger.fabric.protos.peer.SnapshotRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole peers, one of which takes a snapshot that another joins with. */
+@Tag("system")
 class SnapshotPeerTest {
     @TempDir
     Path folder;

@@ -41,10 +41,12 @@ import org.hyperledger.fabric.protos.peer.SnapshotGrpc;
 import org.hyperledger.fabric.protos.peer.SnapshotQuery;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients are told of a channel that a peer is in and cannot open. */
+@Tag("system")
 class UnopenedChannelTest {
     @TempDir
     Path folder;

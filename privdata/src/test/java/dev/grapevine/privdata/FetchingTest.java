@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Whom a peer asks for a set that it lacks, and what it makes of the answers. */
 class FetchingTest extends FetchingFixture {
     @Test
-    @Tag("case-25")
+    @Tag("private-data-reconciliation")
     void theFirstRequestGoesToTheEndorserWhenTheBlockIsVerified() {
         chain.define("collA", Set.of(ORG1, ORG2));
         IntStream.range(1, 7).forEach(block -> chain.blocks.add(List.of()));
@@ -57,7 +57,7 @@ class FetchingTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-26")
+    @Tag("private-data-reconciliation")
     void aSecondPeerIsAskedAfterHalfASecondAndTheLateAnswerOfTheFirstCounts() {
         Written set = order();
         List<ReceivedMessage> unanswered = new ArrayList<>();
@@ -77,7 +77,7 @@ class FetchingTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-27")
+    @Tag("private-data-reconciliation")
     void anAnswerWithAnotherNonceOrFromAnotherPeerIsIgnoredAndCounted() {
         Written set = order(member);
         endorser.script = request -> {
@@ -92,7 +92,7 @@ class FetchingTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-28")
+    @Tag("private-data-reconciliation")
     void afterAnElementWithoutPayloadTheNextPeerIsAskedAtOnce() {
         Written set = order(member);
         commit();
@@ -103,7 +103,7 @@ class FetchingTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-29")
+    @Tag("private-data-reconciliation")
     void everyPayloadOfAnElementIsTried() {
         Written set = order();
         answers(endorser, ByteString.copyFromUtf8("another"), ByteString.EMPTY, set.bytes());
@@ -114,7 +114,7 @@ class FetchingTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-30")
+    @Tag("private-data-reconciliation")
     void afterASetThatDoesNotFitAnotherPeerIsAsked() {
         Written set = order(member);
         answers(endorser, ByteString.copyFromUtf8("another"));

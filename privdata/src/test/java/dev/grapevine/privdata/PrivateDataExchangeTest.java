@@ -172,14 +172,14 @@ class PrivateDataExchangeTest {
     }
 
     @Test
-    @Tag("case-1")
+    @Tag("private-data-pushes")
     void aPushIsAcknowledgedOnceItIsStored() {
         assertThat(push(SET).acknowledgements).containsExactly("");
         assertThat(disk.kept).containsExactly(SET);
     }
 
     @Test
-    @Tag("case-4")
+    @Tag("private-data-pushes")
     void aPushWithoutASetGetsNoAnswer() {
         assertThat(push(PrivatePayload.getDefaultInstance()).acknowledgements).isEmpty();
         assertThat(receive(message().setPrivateData(PrivateDataMessage.getDefaultInstance()), endorser)
@@ -191,8 +191,7 @@ class PrivateDataExchangeTest {
     }
 
     @Test
-    @Tag("case-5")
-    @Tag("case-10")
+    @Tag("private-data-pushes")
     void whatIsNotStoredIsRefusedOnce() {
         assertThat(push(SET.toBuilder().clearTxId().build()).acknowledgements)
                 .singleElement()

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** How a peer goes on asking for sets that stay missing, and what it reports of them. */
 class ReconciliationTest extends FetchingFixture {
     @Test
-    @Tag("case-31")
+    @Tag("private-data-reconciliation")
     void aSetThatNobodyHasIsAskedForLessAndLessOften() {
         member.kill();
         order();
@@ -42,7 +42,7 @@ class ReconciliationTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-32")
+    @Tag("private-data-reconciliation")
     void newerSetsThatNobodyGivesHoldUpNoOlderOne() {
         Written older = order(member);
         IntStream.range(0, 11).forEach(block -> order());
@@ -107,7 +107,7 @@ class ReconciliationTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-16")
+    @Tag("private-data-commit")
     void theReportSaysWhatIsMissingSinceWhenAndWhatEachPeerSaid() {
         Written set = order();
         answers(endorser, ByteString.copyFromUtf8("another"));
@@ -128,7 +128,7 @@ class ReconciliationTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-24")
+    @Tag("private-data-commit")
     void aSetThatNobodyMayGiveUsIsNotAskedForAndShownAsUnobtainable() {
         chain.define("clients", Set.of(ORG2));
         Written set = order(chain.draft("clients", 0, 0, endorser.identity), endorser);
@@ -144,7 +144,7 @@ class ReconciliationTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-48")
+    @Tag("private-data-expiry")
     void anExpiredSetIsNoLongerAskedFor() {
         order(chain.draft("ours", 0, 3, endorser.identity));
         commit();
@@ -159,7 +159,7 @@ class ReconciliationTest extends FetchingFixture {
     }
 
     @Test
-    @Tag("case-49")
+    @Tag("private-data-expiry")
     void aSetThatExpiresSoonIsFetchedAllTheSame() {
         Written set = order(chain.draft("ours", 0, 3, endorser.identity), member);
         commit();

@@ -71,7 +71,7 @@ class EndorserTest {
     }
 
     @Test
-    @Tag("endorsement-4")
+    @Tag("proposal-checks")
     void anExpiredCallerIsRefusedInFabricsWords() {
         peer.stranger = Optional.of(new Rejection("expired-certificate", "long ago"));
 
@@ -80,7 +80,7 @@ class EndorserTest {
     }
 
     @Test
-    @Tag("endorsement-8")
+    @Tag("chaincode-lifecycle")
     void aDefinitionThatTheOrganisationHasNotApprovedIsNotRun() {
         peer.define("foreign", "escc");
 

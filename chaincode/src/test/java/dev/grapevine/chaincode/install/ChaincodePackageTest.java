@@ -98,13 +98,13 @@ class ChaincodePackageTest {
     }
 
     @Test
-    @Tag("endorsement-35")
+    @Tag("chaincode-packages")
     void needsMetadataAndCode() throws IOException {
         refused(with("code.tar.gz", '0', "code").packed(), "metadata.json");
     }
 
     @Test
-    @Tag("endorsement-35")
+    @Tag("chaincode-packages")
     void needsALabelThatCanBeAFileName() throws IOException {
         refused(
                 with("metadata.json", '0', "{\"type\": \"ccaas\", \"label\": \"-x\"}")
@@ -114,13 +114,13 @@ class ChaincodePackageTest {
     }
 
     @Test
-    @Tag("endorsement-35")
+    @Tag("chaincode-packages")
     void holdsNoLinks() throws IOException {
         refused(with("metadata.json", '2', "").packed(), "not a regular file");
     }
 
     @Test
-    @Tag("endorsement-35")
+    @Tag("chaincode-packages")
     void isRefusedWhenItUnpacksToMoreThanAnyPackage() throws IOException {
         byte[] header = new byte[512];
         put(header, 0, "code.tar.gz");
@@ -157,7 +157,7 @@ class ChaincodePackageTest {
     }
 
     @Test
-    @Tag("endorsement-34")
+    @Tag("chaincode-packages")
     void itsAddressMayBeATemplateAndNeedsNoTimeout() throws IOException {
         ServiceAddress address = address("./connection.json", "{\"address\": \"{{.peername}}-basic:9999\"}");
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Chaincodes on running peers, as administrators and clients meet them. What needs no running peer is held to recordings of Go peers. */
+@Tag("system")
 class ChaincodeOnPeersTest {
     private static final String EITHER = "--policy=OR('Org1MSP.peer', 'Org2MSP.peer')";
 
@@ -119,7 +120,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-41")
+    @Tag("chaincode-lifecycle")
     void deployDoesWhatIsLeftAndSaysWhoElseHasToApprove() {
         String first = succeed(org1.run("deploy", "-n", "steps", "--address=localhost:" + port, EITHER));
         assertThat(first)
@@ -165,8 +166,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-8")
-    @Tag("endorsement-41")
+    @Tag("chaincode-lifecycle")
     void aChaincodeIsInvokableOnceItIsInstalledAfterTheCommit() throws Exception {
         try (ScriptedChaincode late = new ScriptedChaincode(network.deploy("late", port), port)) {
             assertThat(refusal(strict.propose("late", "get", "key")))
@@ -183,7 +183,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-10")
+    @Tag("chaincode-lifecycle")
     void aNewVersionHasToBeInitialisedAgainAndANewPolicyHasNot() throws Exception {
         try (ScriptedChaincode first = new ScriptedChaincode(network.deploy("boot", port, "--init-required"), port)) {
             assertThat(fail(org1.run("invoke", "-n", "boot", "put", "a", "1"))).contains("must call as init first");
@@ -199,7 +199,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-6")
+    @Tag("proposal-checks")
     void aCallerWhoIsNoWriterReadsTheChainAndInvokesNothing() {
         assertThat(fail(org1.runAs(strict.files(), "query", "-n", "shop", "get", "apple")))
                 .contains("with policy [/Channel/Application/Writers]");
@@ -208,7 +208,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-4")
+    @Tag("proposal-checks")
     void anOldProposalIsRefusedOnlyWhereThatIsConfigured() {
         Instant old = Instant.now().minus(Duration.ofMinutes(16));
 
@@ -219,7 +219,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-24")
+    @Tag("endorsement-results")
     void nothingIsEndorsedWhenPrivateDataReachesTooFewPeers() throws Exception {
         Path collections = Files.writeString(folder.resolve("collections.json"), """
                 [{"name": "few", "policy": "OR('Org1MSP.member', 'Org2MSP.member')", "requiredPeerCount": 1, "maxPeerCount": 2},
@@ -236,7 +236,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-30")
+    @Tag("chaincode-failures")
     void aChaincodeThatHangsDelaysNoBlockAndIsNamed() throws Exception {
         try (ScriptedChaincode slow = new ScriptedChaincode(network.deploy("slow", port), port)) {
             org1.deploy("slow", port, "--install-on=" + strict.address);
@@ -258,7 +258,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-44")
+    @Tag("chaincode-failures")
     void aChaincodeThatHangsLeavesPlacesForOthersUpToThePeersLimit() throws Exception {
         int share = ChaincodeNetwork.ORG2_CONCURRENCY * 4 / 5;
         List<CompletableFuture<ProposalResponse>> calls = new ArrayList<>();
@@ -282,7 +282,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-31")
+    @Tag("chaincode-failures")
     void aChaincodeThatDiesOrTalksNonsenseFailsItsTransactionsAndIsConnectedAgain() throws Exception {
         String id = network.deploy("frail", port);
         CompletableFuture<ProposalResponse> lost;
@@ -313,7 +313,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-32")
+    @Tag("chaincode-failures")
     void aChaincodeUnderAnotherIdIsNamedToClientsAndOperators() throws Exception {
         try (ScriptedChaincode liar = new ScriptedChaincode("other:1234", port)) {
             String fault =
@@ -329,7 +329,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-33")
+    @Tag("chaincode-failures")
     void tlsWorksOneSidedAndMutualAndItsFaultsAreNamed() throws Exception {
         Path own = org1.files().resolve("tls");
         Path foreign = org2.files().resolve("tls");
@@ -376,7 +376,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-35")
+    @Tag("chaincode-packages")
     void aPackageWithoutAUsableAddressIsRefusedAndLeavesNoFile() throws IOException {
         assertThat(fail(org1.run("deploy", "-n", "broken", "--address=nowhere")))
                 .contains("connection.json, line 1, column 12: \"address\" is 'nowhere', not host:port");
@@ -389,7 +389,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
-    @Tag("endorsement-45")
+    @Tag("chaincode-lifecycle")
     void aRestartedPeerHasItsPackagesApprovalsAndAnnouncements() {
         JsonNode before = strict.run("list", "--json").json().path("installed");
 

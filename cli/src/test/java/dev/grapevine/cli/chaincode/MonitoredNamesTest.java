@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every metric and label that config/monitoring asks for is served by a running node that has had the troubles in question. */
+@Tag("system")
 class MonitoredNamesTest {
     private static final Path MONITORING = Path.of("../config/monitoring");
     /** A word with an underscore that is no function, no keyword, no variable and no label. */

@@ -57,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
  * mark, for which the last test searches all that the peers have written and said.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("system")
 class PrivateDataOnPeersTest {
     private static final String MARK = "c0nf1dent1al";
     private static final String NOT_AVAILABLE = "private data matching public hash version is not available";
@@ -176,7 +177,7 @@ class PrivateDataOnPeersTest {
 
     @Test
     @Order(1)
-    @Tag("case-60")
+    @Tag("private-data-clients")
     void aMemberFetchesWhatNobodyPushedAndGivesItToClientsOfMembersOnly() {
         invoke("hide", "a");
         long block = member.height() - 1;
@@ -203,7 +204,7 @@ class PrivateDataOnPeersTest {
 
     @Test
     @Order(2)
-    @Tag("case-63")
+    @Tag("private-data-switched-off")
     void aNodeThatHasItSwitchedOffNeitherAsksNorDeliversAndCatchesUpWhenItIsOn() {
         restart(member, new PrivateDataConfig(false, 20_000));
         invoke("hide", "b");
@@ -218,8 +219,7 @@ class PrivateDataOnPeersTest {
 
     @Test
     @Order(3)
-    @Tag("case-61")
-    @Tag("case-62")
+    @Tag("private-data-clients")
     void aSetThatNobodyHasIsReportedAndThoseWhoWaitForItAreToldWhenItComes() throws Exception {
         restart(member, Changed.with(PrivateDataConfig.defaults(), "pullRetryThreshold", Duration.ofSeconds(2)));
         KVRWSet set = KVRWSet.newBuilder()

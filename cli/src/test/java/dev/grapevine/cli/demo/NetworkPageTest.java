@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Looks at a running network in a real browser, where there is one. */
+@Tag("system")
 class NetworkPageTest {
     private static final int PEERS = 3;
     private static final Duration LOOK = Duration.ofMillis(100);

@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * line of JSON. The first peer is never restarted, so that it shows whether a node grows.
  */
 @EnabledIfSystemProperty(named = "soak.minutes", matches = "[1-9][0-9]*")
+@Tag("system")
 class SoakTest {
     private static final long MINUTES = Long.getLong("soak.minutes", 0);
     private static final long SETTLED = Math.min(10, Math.max(1, MINUTES / 2));

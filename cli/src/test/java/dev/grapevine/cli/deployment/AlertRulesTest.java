@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alert rules and the queries of the dashboard, as Prometheus takes them. */
+@Tag("system")
 class AlertRulesTest {
     private static final List<String> ALERTS =
             Manifests.one("monitoring/alerts.yml").findValuesAsText("alert");

@@ -26,10 +26,12 @@ import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A peer whose certificates are renewed while it runs, behind a symbolic link as in containers, as {@code grapevine doctor} sees it. */
+@Tag("system")
 class PeerServiceTest {
     private static final String FORMER = "still uses its previous enrollment certificate";
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Strangers take as much of a server as they can, and others are served meanwhile; all are on one host. */
 @Timeout(60)
+@Tag("system")
 class AdmissionTest {
     private static final int KIB = 1024;
     private static final String GOSSIP = "/gossip.Gossip/GossipStream";

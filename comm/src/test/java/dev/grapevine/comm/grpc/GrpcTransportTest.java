@@ -15,10 +15,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@Tag("system")
 class GrpcTransportTest extends TransportFixture {
     @Test
     void carriesMessagesBothWaysOverOneStream() throws Exception {

@@ -16,11 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Somebody so busy that it does not get round to TLS before we lose patience. */
 @Timeout(60)
+@Tag("system")
 class SlowHandshakeTest {
     private final TestCa ca = new TestCa("tls-ca");
     private final NettyThreads threads = NettyThreads.create(1);

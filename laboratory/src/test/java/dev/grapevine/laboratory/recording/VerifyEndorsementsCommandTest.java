@@ -26,7 +26,7 @@ class VerifyEndorsementsCommandTest {
     }
 
     @Test
-    @Tag("endorsement-1")
+    @Tag("endorsement-results")
     void answersEveryRecordedProposalAsV3Did() {
         assertThat(lines).hasSize(624).allMatch(line -> line.endsWith("\"ok\":true}"));
         assertThat(ofV3.exitCode()).isZero();

@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger that is written as fast as it goes survives SIGKILL; for a whole peer, {@code PeerCrashTest} shows it. */
+@Tag("system")
 class LedgerCrashTest {
     private static final int KILLS = 5;
 

@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ForkJoinPool;
 import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A world state survives SIGKILL. */
+@Tag("system")
 class StateCrashTest {
     /** More, 200 for example, with {@code -Dgrapevine.kills=200}. */
     private static final int KILLS = Integer.getInteger("grapevine.kills", 2);

@@ -63,7 +63,7 @@ class ErasureTest {
     }
 
     @Test
-    @Tag("case-54")
+    @Tag("private-data-purge")
     void anHourAfterAPurgeNeitherKeyNorValueIsInAnyFile() throws IOException {
         channel.write("ours", MARKED);
         writeTables();

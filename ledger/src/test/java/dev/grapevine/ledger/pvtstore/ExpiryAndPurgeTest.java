@@ -39,8 +39,7 @@ class ExpiryAndPurgeTest {
     }
 
     @Test
-    @Tag("case-46")
-    @Tag("case-47")
+    @Tag("private-data-expiry")
     void keysAndSetsGoWhenTheirTimeIsOver() throws Exception {
         Height first = channel.write("short", SECRET);
         channel.passUntil(first.block() + 1);
@@ -61,9 +60,7 @@ class ExpiryAndPurgeTest {
     }
 
     @Test
-    @Tag("case-50")
-    @Tag("case-51")
-    @Tag("case-52")
+    @Tag("private-data-purge")
     void aPurgedKeyIsInNoSetUpToThere() throws Exception {
         Height both = channel.write("ours", set("k1", "one", "k2", "two"));
         Height alone = channel.write("ours", SECRET);
@@ -102,7 +99,7 @@ class ExpiryAndPurgeTest {
     }
 
     @Test
-    @Tag("case-53")
+    @Tag("private-data-purge")
     void anInvalidPurgeChangesNothing() throws Exception {
         Height place = channel.write("ours", SECRET);
 

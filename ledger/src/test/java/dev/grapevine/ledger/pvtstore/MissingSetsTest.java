@@ -48,7 +48,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-16")
+    @Tag("private-data-commit")
     void aSetThatIsNowhereIsNotedAndAppliedWhenItComes() {
         List<Object> heard = new ArrayList<>();
         Runnable unused = channel.data.listen(new PrivateDataListener() {
@@ -76,7 +76,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-12")
+    @Tag("private-data-pushes")
     void aPushThatComesAfterTheCommitIsCheckedAndApplied() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
         Height place = channel.commit(transaction);
@@ -93,7 +93,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-17")
+    @Tag("private-data-commit")
     void aRepeatedTransactionLacksNothing() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
         channel.push(transaction.id(), "ours", SECRET.toByteString());
@@ -106,7 +106,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-19")
+    @Tag("private-data-commit")
     void setsOfUndefinedCollectionsAndOfInvalidTransactionsAreNotMissed() {
         channel.commit(
                 channel.propose(basic().writePrivate("undefined", SECRET)).envelope(),
@@ -125,7 +125,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-20")
+    @Tag("private-data-commit")
     void aSetThatRepeatsOneKeyInPlaceOfAnotherIsNotTaken() {
         KVRWSet repeating = set("k1", "one", "k1", "one");
         ChaincodeChanges lying = basic().writePrivate("ours", repeating);
@@ -136,7 +136,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-21")
+    @Tag("private-data-commit")
     void ofTwoTransactionsInABlockTheLaterValueCountsAndBothSetsAreStored() throws Exception {
         Proposed first = channel.propose(basic().writePrivate("ours", SECRET));
         Proposed second = channel.propose(basic().writePrivate("ours", set("k1", "later")));
@@ -151,7 +151,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-22")
+    @Tag("private-data-commit")
     void aValueStaysReadableWhenOnlyItsMetadataChangesAndThatSetIsMissing() {
         channel.write("ours", SECRET);
         KVRWSet described = KVRWSet.newBuilder()
@@ -168,7 +168,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-23")
+    @Tag("private-data-commit")
     void privateDataChangesNeitherCommitHashNorSnapshot(@TempDir Path other) throws Exception {
         channel.write("ours", SECRET);
         channel.writeWithout("short", SECRET);
@@ -186,8 +186,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-33")
-    @Tag("case-34")
+    @Tag("private-data-reconciliation")
     void aLateSetIsStoredAndLeavesNewerValuesAndDeletionsAlone() throws Exception {
         KVRWSet old = set("k1", "old", "k2", "old", "k3", "old");
         Height place = channel.writeWithout("ours", old);
@@ -201,8 +200,8 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-35")
-    @Tag("case-54")
+    @Tag("private-data-reconciliation")
+    @Tag("private-data-purge")
     void aLateSetLosesTheKeysThatWerePurgedMeanwhile() throws Exception {
         KVRWSet whole = set("k1", "purged", "k2", "two", "k3", "");
         Height place = channel.writeWithout("ours", whole);
@@ -216,7 +215,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-55")
+    @Tag("private-data-purge")
     void aPartialSetIsTakenOnlyOnceThePurgeIsCommittedHere() {
         Height place = channel.writeWithout("ours", set("k1", "one", "k2", "two"));
         assertThat(channel.offer("ours", place, set("k2", "two"))).isEqualTo(Receipt.MISMATCH);
@@ -228,7 +227,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-67")
+    @Tag("private-data-purge")
     void theSetOfAPurgingTransactionIsTakenWithoutThePurgedKey() {
         Height place = channel.commit(channel.propose(purging("ours", set("k1", "", "k2", "", "k3", "three"), "k1")));
 
@@ -246,7 +245,7 @@ class MissingSetsTest {
     }
 
     @Test
-    @Tag("case-48")
+    @Tag("private-data-expiry")
     void aMissingSetExpiresLikeAStoredOne() throws Exception {
         Height place = channel.writeWithout("short", SECRET);
         channel.passUntil(place.block() + 3);

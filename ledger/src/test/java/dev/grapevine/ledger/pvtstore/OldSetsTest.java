@@ -51,8 +51,8 @@ class OldSetsTest {
     }
 
     @Test
-    @Tag("case-18")
-    @Tag("case-36")
+    @Tag("private-data-commit")
+    @Tag("private-data-reconciliation")
     void aNewMemberLacksAllOldSetsEvenThoseOfTheBlockThatAdmitsIt() {
         Height early = channel.writeWithout("theirs", SECRET);
         assertThat(channel.missing()).isEmpty();
@@ -88,8 +88,8 @@ class OldSetsTest {
     }
 
     @Test
-    @Tag("case-37")
-    @Tag("case-56")
+    @Tag("private-data-reconciliation")
+    @Tag("private-data-purge")
     void aFormerMemberKeepsItsValuesUntilTheyAreOverwrittenOrPurged() {
         Height place = channel.write("ours", set("k1", "one", "k2", "two", "k3", "three"));
         channel.define(collection("ours", ORG2, ORG3));
@@ -159,7 +159,7 @@ class OldSetsTest {
     }
 
     @Test
-    @Tag("case-57")
+    @Tag("private-data-transfer")
     void afterASnapshotTheSetsAreMissingWhoseHashesAreInIt(@TempDir Path other) throws Exception {
         channel.write("ours", set("k0", "overwritten"));
         KVRWSet large = set(IntStream.range(0, 600)
@@ -204,7 +204,7 @@ class OldSetsTest {
     }
 
     @Test
-    @Tag("case-65")
+    @Tag("private-data-recovery")
     void aRebuildLeadsToTheSamePrivateData() throws Exception {
         channel.writeWithout("theirs", set("k1", ""));
         Height foreign = channel.writeWithout("theirs", SECRET);

@@ -52,9 +52,8 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-13")
-    @Tag("case-38")
-    @Tag("case-39")
+    @Tag("private-data-commit")
+    @Tag("private-data-serving")
     void aPushedSetIsGivenBeforeItsTransactionIsCommittedAndAfterwards() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
         channel.push(transaction.id(), "ours", S);
@@ -74,7 +73,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-3")
+    @Tag("private-data-pushes")
     void aSetIsStoredOnceHoweverOftenItIsPushed() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
 
@@ -84,8 +83,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-5")
-    @Tag("case-6")
+    @Tag("private-data-pushes")
     void whatIsNoSetAndWhatIsOfOthersIsRefused() {
         assertThat(channel.push("tx", "ours", ByteString.copyFromUtf8("no set"))
                         .rejection()
@@ -95,7 +93,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-7")
+    @Tag("private-data-pushes")
     void aSetOfACollectionToComeIsGivenOnceThatIsKnown() {
         Proposed transaction = channel.propose(basic().writePrivate("new", SECRET));
         assertThat(channel.push("peer0", transaction.id(), "new", S, channel.height() + 1)
@@ -111,7 +109,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-9")
+    @Tag("private-data-pushes")
     void aSenderHasItsShareOfTheStore() {
         ByteString large = set("key", "x".repeat(16 << 20)).toByteString();
         for (int push = 0; push < 3; push++) {
@@ -134,7 +132,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-11")
+    @Tag("private-data-pushes")
     void aSetThatNoTransactionClaimsGoesAfterSomeBlocks() {
         channel.passUntil(8);
         Proposed first = channel.propose(basic().writePrivate("ours", SECRET));
@@ -170,7 +168,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-14")
+    @Tag("private-data-commit")
     void ofSeveralSetsTheOneThatTheBlockNamesCounts() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
         channel.push(transaction.id(), "ours", ANOTHER);
@@ -186,7 +184,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-15")
+    @Tag("private-data-commit")
     void theSetOfAnInvalidTransactionIsKeptAndChangesNothing() {
         ChaincodeChanges conflicting = basic().writePrivate("ours", SECRET).readPrivate("ours", "k1", new Height(1, 1));
         Proposed transaction = channel.propose(conflicting);
@@ -200,7 +198,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-20")
+    @Tag("private-data-commit")
     void aSetThatFitsTheHashAndNotTheKeysIsNotTaken() {
         ChaincodeChanges lying = basic().writePrivate("ours", SECRET);
         lying.hashes("ours").getHashedWritesBuilder(0).setValueHash(ByteString.copyFromUtf8("of something else"));
@@ -215,9 +213,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-40")
-    @Tag("case-41")
-    @Tag("case-42")
+    @Tag("private-data-serving")
     void membersAreThoseOfTodayAndThoseOfTheBlock() {
         Height early = channel.write("ours", SECRET);
         assertThat(channel.ask(ORG3, digest("ours", early))).isEmpty();
@@ -232,7 +228,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-43")
+    @Tag("private-data-serving")
     void whoAsksForWhatIsNotHereIsToldSoAtOnceWhileItCommits() {
         Height place = channel.commit(channel.propose(basic().writePrivate("ours", SECRET)));
 
@@ -243,7 +239,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-44")
+    @Tag("private-data-serving")
     void oneDigestDoesNotSpoilTheOthers() {
         Height place = channel.write("ours", SECRET);
         PvtDataDigest.Builder unknown = digest("ours", place).setNamespace("nobody");
@@ -253,7 +249,7 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-45")
+    @Tag("private-data-serving")
     void anAnswerHasSoManyBytesAndWholeSets() {
         ByteString large = set("key", "x".repeat(12 << 20)).toByteString();
         for (int push = 0; push < 3; push++) {
@@ -270,8 +266,8 @@ class PrivateDataTest {
     }
 
     @Test
-    @Tag("case-2")
-    @Tag("case-64")
+    @Tag("private-data-pushes")
+    @Tag("private-data-recovery")
     void whatWasAcknowledgedSurvivesAKill(@TempDir Path killed, @TempDir Path libraries) throws Exception {
         KilledProcess.Life life = new KilledProcess(PushingProcess.class, libraries).live(5, killed.toString());
 

@@ -44,7 +44,7 @@ class SetsWithBlocksTest {
     }
 
     @Test
-    @Tag("case-25")
+    @Tag("private-data-reconciliation")
     void aSetThatIsFetchedWhileItsBlockWaitsIsClaimedByTheCommit() {
         Proposed transaction =
                 channel.propose(basic().writePrivate("ours", SECRET).writePrivate("theirs", SECRET));
@@ -62,7 +62,7 @@ class SetsWithBlocksTest {
     }
 
     @Test
-    @Tag("case-66")
+    @Tag("private-data-serving")
     void onceTheBlockIsHereOnlyThePushThatFitsIsGiven() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
         channel.push(transaction.id(), "ours", set("k1", "another").toByteString());
@@ -79,8 +79,7 @@ class SetsWithBlocksTest {
     }
 
     @Test
-    @Tag("case-58")
-    @Tag("case-59")
+    @Tag("private-data-transfer")
     void setsTravelWithBlocksToMembersAndGarbageAmongThemIsIgnored(@TempDir Path other) {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
         channel.push(transaction.id(), "ours", SECRET.toByteString());
@@ -109,7 +108,7 @@ class SetsWithBlocksTest {
     }
 
     @Test
-    @Tag("case-60")
+    @Tag("private-data-clients")
     void clientsGetSetsByTheFlagOfTheCollectionAndImplicitOnesOnlyInTheirOrganisation() {
         List<Long> blocks = Stream.of("ours", "short", "_implicit_org_Org1MSP")
                 .map(name -> channel.write(name, SECRET).block())

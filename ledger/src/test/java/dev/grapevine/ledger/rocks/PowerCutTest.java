@@ -13,12 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a power cut the pages of a log that were not synced yet are there or read as zeros, each by itself. */
+@Tag("system")
 class PowerCutTest {
     private static final int PAGE = 4096;
     private static final int SYNCED = 20;

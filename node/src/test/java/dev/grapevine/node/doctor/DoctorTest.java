@@ -17,10 +17,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The settings for which others do not see a peer, each with the cause and the key that are named for it. */
+@Tag("system")
 class DoctorTest {
     private static final int TESTS = 10;
     private static final Clock CLOCK = Clock.systemUTC();

@@ -24,11 +24,13 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.orderer.DeliverResponse;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Against a real gRPC server on this machine. */
 @Timeout(60)
+@Tag("system")
 class GrpcOrdererStreamsTest {
     private static final Envelope SEEK =
             Envelope.newBuilder().setPayload(ByteString.copyFromUtf8("seek")).build();

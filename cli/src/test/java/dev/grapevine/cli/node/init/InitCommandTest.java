@@ -39,10 +39,12 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network in this JVM: an ordering node, and a peer of each of two organisations in the channel lab. */
+@Tag("system")
 class InitCommandTest {
     private static final ChannelId LAB = new ChannelId("lab");
     /** Not the customary Org1MSP, so that it has to be asked for. */

@@ -38,10 +38,8 @@ class ChaincodeLifeTest {
     private Path collections;
 
     @Test
-    @Tag("endorsement-37")
-    @Tag("endorsement-39")
-    @Tag("endorsement-42")
-    @Tag("endorsement-43")
+    @Tag("chaincode-lifecycle")
+    @Tag("endorsement-by-gateway")
     void fromInstallationToTransactionsOfOtherGateways() throws Exception {
         try (FabricNetwork started = FabricNetwork.start("chaincode-life");
                 ShimProcesses shims = new ShimProcesses(started)) {

@@ -63,8 +63,7 @@ class TwinsTest {
     private List<LabPeer> peers;
 
     @Test
-    @Tag("endorsement-2")
-    @Tag("endorsement-15")
+    @Tag("endorsement-results")
     void equalPayloadsValidTransactionsAndEqualCommitHashes() throws Exception {
         assumeTrue(ShimProcesses.samples().isPresent(), ShimProcesses.MISSING);
         try (FabricNetwork started = FabricNetwork.start("twins");
