@@ -139,6 +139,26 @@ class DockerLauncherTest {
         return engine.calls.stream().map(StandInEngine.Call::path).toList();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"golang", "node", "java"})
+    void everyCallOfABuildALaunchAndAStopIsAGoPeersButForCleaningUpAndReadingTheOutput(String type) throws IOException {
+        Launches peer = peer();
+        PackageId id = host.install(peer, source(type, "d" + type));
+        CompletableFuture<ChaincodeStream> stream = peer.open(id);
+        started(id).exit.complete(1);
+        assertThatThrownBy(stream::join).hasMessageContaining("container exited with 1");
+        peer.stop().join();
+
+        String goPeer = Files.readString(Path.of("src/test/resources/go-peer", type + ".txt"))
+                .replaceAll("(?m)^#.*\n", "");
+        String attach =
+                "POST /v1.47/containers/lab-peer2.org1-d" + type + "-HASH/attach logs=1 stderr=1 stdout=1 stream=1\n";
+        assertThat(String.join("\n", Transcript.of(engine.calls)) + "\n")
+                .isEqualTo(goPeer.replace("DELETE /v1.47/containers/BUILD", "DELETE /v1.47/containers/BUILD force=1")
+                        .replace("/build networkmode=host rm=0", "/build forcerm=1 networkmode=host rm=1")
+                        .replace("PUT /v1.47/containers/lab-", attach + "PUT /v1.47/containers/lab-"));
+    }
+
     @Test
     void anImageThatExistsIsNotBuiltAtAnInstallationOrARestartButARemovedOneIs() throws IOException {
         String image = Names.of("lab", "peer2.org1", SHOP.id()).image();
