@@ -35,11 +35,15 @@ public final class TestShim implements StreamObserver<ChaincodeMessage>, AutoClo
                 .build();
         synchronized (this) {
             peer = ChaincodeSupportGrpc.newStub(channel).register(this);
-            peer.onNext(ChaincodeMessage.newBuilder()
-                    .setType(ChaincodeMessage.Type.REGISTER)
-                    .setPayload(ChaincodeID.newBuilder().setName(id).build().toByteString())
-                    .build());
+            peer.onNext(register(id));
         }
+    }
+
+    public static ChaincodeMessage register(String id) {
+        return ChaincodeMessage.newBuilder()
+                .setType(ChaincodeMessage.Type.REGISTER)
+                .setPayload(ChaincodeID.newBuilder().setName(id).build().toByteString())
+                .build();
     }
 
     /** Dials as the file says that a builder's {@code run} is given. */

@@ -46,6 +46,11 @@ public record ServiceLauncher(ChaincodeDialer dialer, TemplateValues values) imp
         }
 
         @Override
+        public boolean canVanish() {
+            return false;
+        }
+
+        @Override
         public Duration longestBackoff() {
             return LONGEST_BACKOFF;
         }

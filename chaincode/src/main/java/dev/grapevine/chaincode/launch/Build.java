@@ -24,6 +24,11 @@ public interface Build {
     /** Refuses a new package for a mistake that is tolerated in packages that are installed already. */
     default void checkForInstallation(ChaincodePackage source) throws IOException {}
 
+    /** Whether the build is an image or a directory that somebody may have removed, so that it is looked up again after a failed launch. */
+    default boolean canVanish() {
+        return true;
+    }
+
     /** The longest backoff between two launches that no proposal has asked for. */
     default Duration longestBackoff() {
         return Backoff.LONGEST;

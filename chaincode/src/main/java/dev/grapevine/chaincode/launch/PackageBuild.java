@@ -21,6 +21,7 @@ final class PackageBuild {
     /** In progress, finished or failed; null if none has been tried or the result has been dropped. */
     private @Nullable CompletableFuture<Build> result;
 
+    private @Nullable Build finished;
     private boolean failed;
     private long heldUntil;
 
@@ -53,6 +54,7 @@ final class PackageBuild {
                 .whenCompleteAsync(
                         (build, failure) -> {
                             long now = context.loop().nanoTime();
+                            finished = build;
                             failed = failure != null;
                             heldUntil = now + HOLD * (now - begun);
                             if (failure == null) {
@@ -78,9 +80,10 @@ final class PackageBuild {
                                 + " as a service"))));
     }
 
-    /** Drops a finished build, so that the next launch finds out whether its image or directory is still there. */
-    void drop() {
-        if (result != null && result.isDone() && !failed) {
+    /** Makes the next launch find out whether the image or directory of a finished build is still there. */
+    void forgetIfItCanVanish() {
+        if (finished != null && finished.canVanish()) {
+            finished = null;
             result = null;
         }
     }

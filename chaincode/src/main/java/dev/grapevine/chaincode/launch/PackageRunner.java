@@ -159,7 +159,7 @@ final class PackageRunner {
             next.instance = instance;
             during(next, instance.thenCompose(Instance::ready), (open, cause) -> {
                 if (open == null) {
-                    build.drop();
+                    build.forgetIfItCanVanish();
                     failed(next, cause);
                 } else {
                     registered(next, open);

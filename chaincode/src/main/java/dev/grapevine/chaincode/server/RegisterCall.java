@@ -123,6 +123,13 @@ final class RegisterCall extends ServerCall.Listener<ChaincodeMessage> implement
         onCancel();
     }
 
+    /** This is all that gRPC reports when it has closed the call itself, because a message was malformed. */
+    @Override
+    public void onComplete() {
+        end("the chaincode has sent a malformed message; check that it uses an official shim");
+        onCancel();
+    }
+
     @Override
     public void onCancel() {
         introduced.complete(null);

@@ -167,6 +167,10 @@ class HostedChaincodesTest {
 
         assertThat(install(service).join().getStatus()).isEqualTo(200);
         assertThat(call("shop").join().getMessage()).contains("connection to " + service.id() + " failed");
+        assertThat(call("shop").join().getStatus()).isEqualTo(500);
+        assertThat(builders.calls())
+                .as("a service that is down is not detected again")
+                .containsExactly("no detect");
 
         new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
     }

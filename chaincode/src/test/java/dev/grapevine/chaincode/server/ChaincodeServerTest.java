@@ -8,7 +8,13 @@ import dev.grapevine.chaincode.TestHost;
 import dev.grapevine.chaincode.TestShim;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.crypto.pem.Pem;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,7 +22,9 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
 import java.util.Optional;
+import org.hyperledger.fabric.protos.peer.ChaincodeSupportGrpc;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,6 +158,28 @@ class ChaincodeServerTest {
             assertThat(server.stream(SHOP)).contains(stream);
             launch.end("no channel uses the package");
             assertThat(first.end()).contains("no channel uses the package");
+        }
+    }
+
+    @Test
+    void aMalformedMessageEndsTheStreamSoThatTheChaincodeIsLaunchedAgain() throws IOException {
+        Registration launch = host.server(false).expect(SHOP);
+        ManagedChannel channel =
+                ClientChannels.to(launch.connection().address(), null).build();
+        ClientCall<ByteString, ByteString> call = channel.newCall(
+                ChaincodeSupportGrpc.getRegisterMethod().toBuilder(FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
+                        .build(),
+                CallOptions.DEFAULT);
+        try {
+            call.start(new ClientCall.Listener<>() {}, new Metadata());
+            call.sendMessage(TestShim.register(SHOP.text()).toByteString());
+            ChaincodeStream stream = launch.ready().join();
+
+            call.sendMessage(ByteString.copyFromUtf8("no protobuf"));
+
+            assertThat(stream.ended()).succeedsWithin(Duration.ofSeconds(10));
+        } finally {
+            channel.shutdownNow();
         }
     }
 
