@@ -21,6 +21,7 @@ import dev.grapevine.bank.faults.ExpiringPeerCertificate;
 import dev.grapevine.bank.faults.Fault;
 import dev.grapevine.bank.faults.FullDisk;
 import dev.grapevine.bank.faults.JoinFromSnapshot;
+import dev.grapevine.bank.faults.KilledLaunchedChaincode;
 import dev.grapevine.bank.faults.KilledPeer;
 import dev.grapevine.bank.faults.SlowChaincode;
 import dev.grapevine.bank.faults.Timeouts;
@@ -73,6 +74,7 @@ final class Catalogue {
                 new KilledPeer(),
                 new SlowChaincode(),
                 new DyingChaincode(),
+                new KilledLaunchedChaincode(),
                 new Timeouts(),
                 new Burst(),
                 new ConfigurationUpdate(),

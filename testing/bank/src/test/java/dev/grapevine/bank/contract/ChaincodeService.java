@@ -30,16 +30,24 @@ import org.jspecify.annotations.Nullable;
 public final class ChaincodeService {
     private final String packageId;
     private final int port;
+    private final boolean launched;
     private @Nullable GrpcServer server;
+    private @Nullable LaunchedShims launches;
     private volatile OpenRequests requests = new OpenRequests();
     private volatile Duration delay = Duration.ZERO;
 
-    public ChaincodeService(String packageId, int port) {
+    /** A chaincode that is {@code launched} dials the peer, and the port is that of {@link LaunchedShims}. */
+    public ChaincodeService(String packageId, int port, boolean launched) {
+        this.launched = launched;
         this.packageId = packageId;
         this.port = port;
     }
 
     public synchronized void start() throws IOException {
+        if (launched) {
+            launches = new LaunchedShims(port, new Shim()::connectToPeer);
+            return;
+        }
         ChaincodeServerProperties properties = new ChaincodeServerProperties();
         properties.setServerAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         GrpcServer started = new NettyGrpcServer(new Shim(), properties);
@@ -52,6 +60,17 @@ public final class ChaincodeService {
         if (server != null) {
             server.stop();
             server = null;
+        }
+        if (launches != null) {
+            launches.close();
+            launches = null;
+        }
+    }
+
+    /** Kills the process that the peer has launched, and lets the next launch succeed. */
+    public synchronized void killProcess() {
+        if (launches == null || !launches.killProcess()) {
+            throw new IllegalStateException("no process of " + packageId + " is running");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.grapevine.bank.checks.Journal;
 import dev.grapevine.bank.checks.PeerId;
 import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.bank.contract.ChaincodeService;
+import dev.grapevine.bank.contract.LaunchedShims;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.crypto.SigningIdentity;
@@ -40,6 +41,7 @@ public final class Peer implements AutoCloseable {
           id: %1$s
           address: %2$s
           listenAddress: %2$s
+          chaincodeListenAddress: 127.0.0.1:0
           localMspId: %3$s
           mspConfigPath: %4$s/msp
           fileSystemPath: data
@@ -64,7 +66,9 @@ public final class Peer implements AutoCloseable {
             state: {enabled: true, checkInterval: 2s}
           deliveryclient: {reConnectBackoffThreshold: 2s}
         ledger: {state: {stateDatabase: CouchDB}}
-        chaincode: {executetimeout: %8$ds}
+        chaincode:
+          executetimeout: %8$ds
+          externalBuilders: [{name: teller, path: "%10$s"}]
         operations: {listenAddress: "%9$s"}
         """;
 
@@ -103,6 +107,8 @@ public final class Peer implements AutoCloseable {
      */
     void launch(Peer bootstrap, boolean leader) throws IOException {
         Path files = directory.relativize(organisation.write(material, directory.resolve("crypto")));
+        Path builder = directory.resolve("builder");
+        LaunchedShims.writeBuilder(builder, BankContract.TELLER, chaincodePorts.get(BankContract.TELLER));
         Files.writeString(
                 directory.resolve("core.yaml"),
                 CORE_YAML.formatted(
@@ -114,7 +120,8 @@ public final class Peer implements AutoCloseable {
                         bootstrap.address,
                         leader,
                         EXECUTE_TIMEOUT.toSeconds(),
-                        operationsAddress));
+                        operationsAddress,
+                        builder));
         spawn();
     }
 
@@ -158,7 +165,8 @@ public final class Peer implements AutoCloseable {
     }
 
     void serve(String chaincode, String packageId) throws IOException {
-        ChaincodeService service = new ChaincodeService(packageId, chaincodePorts.get(chaincode));
+        ChaincodeService service =
+                new ChaincodeService(packageId, chaincodePorts.get(chaincode), chaincode.equals(BankContract.TELLER));
         chaincodes.put(chaincode, service);
         service.start();
     }
