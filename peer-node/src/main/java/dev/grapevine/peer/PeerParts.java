@@ -113,7 +113,8 @@ final class PeerParts implements NodeParts {
                 new PrivateDataSettings(
                         options.node().identity().mspId(),
                         options.settings().privateData().transientstoreMaxBlockRetention(),
-                        options.settings().privateData().purgedKeyAuditLogging()),
+                        options.settings().privateData().purgedKeyAuditLogging(),
+                        options.settings().privateData().pullRetryThreshold()),
                 new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())));
     }
 

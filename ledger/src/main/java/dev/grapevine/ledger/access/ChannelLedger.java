@@ -8,9 +8,13 @@ import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.ChannelState;
+import dev.grapevine.proto.Sha256;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -111,16 +115,27 @@ public final class ChannelLedger {
     }
 
     /**
-     * A key of a collection as it is now; empty if there is none. A value that this peer lacks is waited for for two seconds; then the future
-     * fails with an {@link IllegalStateException} in Fabric's words, "private data matching public hash version is not available".
+     * A key of a collection as it is now; empty if there is none. The read waits up to two seconds for a value that is being pulled. If this peer
+     * lacks the value, the future fails with an {@link IllegalStateException} in Fabric's words, "private data matching public hash version is
+     * not available".
      */
     public CompletableFuture<Optional<PrivateKeyValue>> getPrivate(String chaincode, String collection, String key) {
-        return new PrivateRead(ledger, readers, space(chaincode, collection), ByteString.copyFromUtf8(key)).begin();
+        Space space = space(chaincode, collection);
+        ByteString plain = ByteString.copyFromUtf8(key);
+        return MomentTask.start(() -> momentWith(space), readers, (moment, timeIsUp) -> {
+            StateEntry value = moment.privateValue(space, plain);
+            Height ofHash = value == null ? moment.version(space, Sha256.of(plain)) : null;
+            if (ofHash != null) {
+                throw new IllegalStateException(Simulator.notAvailable(ofHash, null));
+            }
+            return Optional.ofNullable(value).map(found -> new PrivateKeyValue(key, found.value(), found.version()));
+        });
     }
 
     /**
      * Consecutive keys of a collection, as {@link #range} gives public ones. Keys whose values this peer lacks are left out, since it knows only
-     * their hashes; values that are being pulled are waited for for two seconds.
+     * their hashes. While a write set has been missing for less than {@code pullRetryThreshold}, the future fails instead, in the words of
+     * {@link #getPrivate}.
      */
     public CompletableFuture<List<PrivateKeyValue>> rangePrivate(
             String chaincode, String collection, String start, String end, int limit) {
@@ -170,7 +185,14 @@ public final class ChannelLedger {
     }
 
     private LedgerMoment momentWith(Space collection) {
-        ChannelPrivateData unused = PrivateRead.of(ledger, collection);
+        ChannelState unused = ledger.currentState();
+        ChannelPrivateData data =
+                ledger.privateData().orElseThrow(() -> new IllegalStateException("this ledger stores no private data"));
+        if (!data.exists(collection)) {
+            throw new IllegalStateException(
+                    "chaincode '" + collection.namespace().toStringUtf8() + "' has no collection '"
+                            + collection.collection().toStringUtf8() + "'");
+        }
         return ledger.moment();
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.access;
 
+import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import java.time.Duration;
@@ -72,6 +73,8 @@ final class MomentTask<T> {
             }
         } catch (RetryLaterException e) {
             CompletableFuture<?> unused = e.ready().whenComplete((ready, failure) -> schedule());
+        } catch (EndorsementException e) {
+            fail(new IllegalStateException(e.getMessage(), e));
         } catch (RuntimeException e) {
             fail(e);
         }

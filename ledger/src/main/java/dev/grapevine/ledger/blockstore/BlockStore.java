@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
@@ -64,9 +63,7 @@ public final class BlockStore extends ChannelDatabase {
     }
 
     private void recover(boolean upgraded) {
-        base = use(open -> wrap(open.db().get(open.of(Table.NOTES), ChainKeys.BASE))
-                .map(value -> ChainKeys.base(value.toByteArray()))
-                .orElse(ChainInfo.NONE));
+        base = get(Table.NOTES, ChainKeys.BASE).map(ChainKeys::base).orElse(ChainInfo.NONE);
         height = last().map(number -> number + 1).orElse(base.height());
         if (upgraded) {
             write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.INDEXED_FROM, Keys.number(height)));
@@ -114,11 +111,11 @@ public final class BlockStore extends ChannelDatabase {
 
     /** A serialised block as it is served: with our verdict, if there is one yet. */
     public Optional<ByteString> block(long number) {
-        return use(open -> {
-            byte[] stored = open.db().get(open.of(Table.BLOCKS), Keys.number(number));
-            byte[] verdict = stored == null ? null : open.db().get(open.of(Table.VERDICTS), Keys.number(number));
-            return wrap(stored).map(block -> verdict == null ? block : judged(number, block, verdict));
-        });
+        return get(Table.BLOCKS, Keys.number(number))
+                .map(UnsafeByteOperations::unsafeWrap)
+                .map(block -> get(Table.VERDICTS, Keys.number(number))
+                        .map(verdict -> judged(number, block, verdict))
+                        .orElse(block));
     }
 
     private ByteString judged(long number, ByteString stored, byte[] verdict) {
@@ -130,20 +127,21 @@ public final class BlockStore extends ChannelDatabase {
     }
 
     Optional<Long> numberOf(ByteString headerHash) {
-        return use(open -> wrap(open.db().get(open.of(Table.HASHES), headerHash.toByteArray()))
-                .map(value -> Keys.number(value.toByteArray())));
+        return get(Table.HASHES, headerHash.toByteArray()).map(Keys::number);
     }
 
     /** The first place where a transaction of this id is stored; ids can repeat. */
     public Optional<TransactionPosition> positionOf(ByteString id) {
-        byte[] place = use(open -> open.db().get(open.of(Table.IDS), Keys.transaction(id)));
-        return place == null || place.length == 0 ? Optional.empty() : Optional.of(ChainKeys.position(place));
+        return get(Table.IDS, Keys.transaction(id))
+                .filter(place -> place.length > 0)
+                .map(ChainKeys::position);
     }
 
     /** Whether a transaction of this id was in a block before the first that is here. */
     boolean isBeforeFirst(ByteString id) {
-        byte[] place = use(open -> open.db().get(open.of(Table.IDS), Keys.transaction(id)));
-        return place != null && place.length == 0;
+        return get(Table.IDS, Keys.transaction(id))
+                .filter(place -> place.length == 0)
+                .isPresent();
     }
 
     /** Whether the ids of a block's transactions are in the index: in a chain of an earlier version they get there as it is validated. */
@@ -170,27 +168,21 @@ public final class BlockStore extends ChannelDatabase {
 
     /** An earlier verdict about a block that a rebuild is to take over, if there is one. */
     public Optional<ValidationResult> earlierJudgement(long number) {
-        return use(open -> {
-            byte[] anewFrom = open.db().get(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM);
-            byte[] verdict = anewFrom == null || number >= Keys.number(anewFrom)
-                    ? null
-                    : open.db().get(open.of(Table.VERDICTS), Keys.number(number));
-            return Optional.ofNullable(verdict).map(ValidationResult::parse);
-        });
+        return get(Table.NOTES, ChainKeys.JUDGED_ANEW_FROM)
+                .filter(anewFrom -> number < Keys.number(anewFrom))
+                .flatMap(anewFrom -> get(Table.VERDICTS, Keys.number(number)))
+                .map(ValidationResult::parse);
     }
 
     /** Number of the newest configuration block that is here; 0 until there is one after the first block. */
     long lastConfig() {
-        return use(open -> wrap(open.db().get(open.of(Table.NOTES), ChainKeys.LAST_CONFIG))
-                .map(value -> Keys.number(value.toByteArray()))
-                .orElse(0L));
+        return get(Table.NOTES, ChainKeys.LAST_CONFIG).map(Keys::number).orElse(0L);
     }
 
     /** The configuration in the world state: a serialised common.ConfigEnvelope. */
     Optional<ByteString> configuration() {
-        return use(open -> Optional.ofNullable(
-                        open.db().get(open.of(Table.STATE), StateKeys.entry(Space.CHANNEL, Space.CONFIGURATION_KEY)))
-                .map(stored -> StateKeys.entry(stored).value()));
+        return get(Table.STATE, StateKeys.entry(Space.CHANNEL, Space.CONFIGURATION_KEY))
+                .map(stored -> StateKeys.entry(stored).value());
     }
 
     /** The hash of a block's header, also of the last one before the first that is here. */
@@ -199,10 +191,6 @@ public final class BlockStore extends ChannelDatabase {
                 ? Optional.of(base.currentHash())
                 : block(number)
                         .map(stored -> BlockHash.ofHeader(parse(number, stored).getHeader()));
-    }
-
-    private static Optional<ByteString> wrap(byte @Nullable [] value) {
-        return Optional.ofNullable(value).map(UnsafeByteOperations::unsafeWrap);
     }
 
     public Block parse(long number, ByteString stored) {
@@ -215,7 +203,8 @@ public final class BlockStore extends ChannelDatabase {
 
     /** The serialised transactions of a block. They share the block's memory, and none of them is parsed. */
     public List<ByteString> transactions(long number) {
-        ByteString stored = use(open -> wrap(open.db().get(open.of(Table.BLOCKS), Keys.number(number))))
+        ByteString stored = get(Table.BLOCKS, Keys.number(number))
+                .map(UnsafeByteOperations::unsafeWrap)
                 .orElseThrow(() -> damaged("block " + number + " is missing", null));
         try {
             return StoredBlock.transactions(stored);
@@ -226,7 +215,7 @@ public final class BlockStore extends ChannelDatabase {
 
     /** A transaction's value of protos.TxValidationCode. The block is not read. */
     int code(TransactionPosition position) {
-        return use(open -> Optional.ofNullable(open.db().get(open.of(Table.VERDICTS), Keys.number(position.block()))))
+        return get(Table.VERDICTS, Keys.number(position.block()))
                 .map(result -> Byte.toUnsignedInt(
                         ValidationResult.parse(result).codes().byteAt(position.index())))
                 .orElse(TxValidationCode.NOT_VALIDATED_VALUE);

@@ -113,15 +113,7 @@ public final class SnapshotRequests {
     }
 
     private void export(long block) {
-        export.write(
-                channel,
-                database,
-                block,
-                copy(block),
-                () -> state.betweenCommits(() -> {
-                    forget(block);
-                    return block;
-                }));
+        export.write(channel, database, block, copy(block), () -> state.exclusively(() -> forget(block)));
     }
 
     private void forget(long block) {

@@ -76,7 +76,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         this.scan = new MissingScan(tables, state);
         this.intake = new PrivateIntake(tables, state, height, scan);
         this.writer = new PushWriter(tables.channel.name(), tables.chain::laterSync);
-        this.upkeep = new PrivateUpkeep(tables, state, scan, clock);
+        this.upkeep = new PrivateUpkeep(tables, scan, clock);
     }
 
     @Override
@@ -99,6 +99,11 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
                         .toList(),
                 true,
                 done);
+    }
+
+    /** While a Go peer's values are being imported, queries of collections fail, since they could miss keys that the Go peer had. */
+    public void setImporting(boolean importing) {
+        tables.importing = importing;
     }
 
     @Override

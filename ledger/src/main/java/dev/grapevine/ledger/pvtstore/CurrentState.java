@@ -28,13 +28,6 @@ public record CurrentState(
         return Long.compareUnsigned(block, height()) < 0;
     }
 
-    void betweenCommits(Runnable action) {
-        store.betweenCommits(() -> {
-            action.run();
-            return true;
-        });
-    }
-
     /** The definition of a collection; empty if there is none, or none that can be read. */
     Optional<Definition.Collection> definition(Space collection) {
         try {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDBException;
 
@@ -34,15 +33,13 @@ final class Erasure implements AutoCloseable {
     private static final byte[] BEGUN = "erasure-begun".getBytes(StandardCharsets.UTF_8);
 
     private final PrivateTables tables;
-    private final Supplier<CurrentState> state;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final CompactRangeOptions compaction = new CompactRangeOptions()
             .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
             .setExclusiveManualCompaction(false);
 
-    Erasure(PrivateTables tables, Supplier<CurrentState> state) {
+    Erasure(PrivateTables tables) {
         this.tables = tables;
-        this.state = state;
     }
 
     /** Orders an erasure for the first look after a moment, unless an earlier one is ordered. */
@@ -67,7 +64,7 @@ final class Erasure implements AutoCloseable {
         if (!tables.chain.use(open -> isOrdered(open, now) || TableRows.get(open, Table.NOTES, BEGUN) != null)) {
             return;
         }
-        write(changes -> {
+        tables.write(changes -> {
             changes.batch.delete(changes.open.of(Table.NOTES), ORDERED);
             put(changes, BEGUN, now);
         });
@@ -80,7 +77,7 @@ final class Erasure implements AutoCloseable {
                     open.db().compactRange(open.of(table), null, null, compaction);
                 }
             });
-            write(changes -> changes.batch.delete(changes.open.of(Table.NOTES), BEGUN));
+            tables.write(changes -> changes.batch.delete(changes.open.of(Table.NOTES), BEGUN));
         }
     }
 
@@ -92,7 +89,7 @@ final class Erasure implements AutoCloseable {
                     .flatMap(PrivateSet::read)
                     .map(PrivateSet::keyHashes)
                     .orElse(Set.of());
-            write(changes -> {
+            tables.write(changes -> {
                 if (changes.purgedSince(push.collection(), keys, Height.ofBlock(push.height()))
                         .isEmpty()) {
                     return;
@@ -123,10 +120,6 @@ final class Erasure implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         return false;
-    }
-
-    private void write(PrivateTables.Change change) {
-        state.get().betweenCommits(() -> tables.write(change));
     }
 
     /** Interrupts an erasure, which the next start begins anew. From any thread. */

@@ -7,7 +7,6 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import java.nio.charset.StandardCharsets;
@@ -53,9 +52,7 @@ final class MissingScan {
 
     /** The number of the lowest block that is scanned, followed by the next key of the state; null before the first step. */
     private byte @Nullable [] position() {
-        return tables.chain
-                .use(open -> Optional.ofNullable(TableRows.get(open, Table.NOTES, POSITION)))
-                .orElse(null);
+        return tables.chain.get(Table.NOTES, POSITION).orElse(null);
     }
 
     /** Whether the note of a set is complete. Those of a snapshot gather their keys until the scan ends. */
@@ -87,11 +84,11 @@ final class MissingScan {
         // Blocks that are not worked into the state yet will note their own sets.
         long end = position == null ? now.height() : Math.min(Keys.number(position), now.height());
         if (position == null) {
-            advance(now, null, changes -> Keys.number(now.height()));
+            advance(null, changes -> Keys.number(now.height()));
         } else if (end > Math.max(1, tables.chain.base().height())) {
             scanBlocks(now, position, end);
         } else {
-            advance(now, position, changes -> scanState(changes, now, position));
+            advance(position, changes -> scanState(changes, now, position));
         }
         return true;
     }
@@ -102,8 +99,8 @@ final class MissingScan {
     }
 
     /** Writes a step, unless the scan has been ordered anew meanwhile. */
-    private void advance(CurrentState now, byte @Nullable [] from, Step step) {
-        now.betweenCommits(() -> {
+    private void advance(byte @Nullable [] from, Step step) {
+        tables.state.exclusively(() -> {
             if (Arrays.equals(position(), from)) {
                 tables.write(changes -> changes.batch.put(changes.open.of(Table.NOTES), POSITION, step.add(changes)));
             }
@@ -122,7 +119,7 @@ final class MissingScan {
         }
         long block = number;
         List<HashedSet> found = sets;
-        advance(now, position, changes -> {
+        advance(position, changes -> {
             noteBlock(changes, now, block, found);
             return Keys.number(block);
         });

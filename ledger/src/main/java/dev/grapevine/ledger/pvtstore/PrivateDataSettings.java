@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import dev.grapevine.proto.MspId;
+import java.time.Duration;
 
 /**
  * How a ledger keeps private data.
@@ -8,11 +9,13 @@ import dev.grapevine.proto.MspId;
  * @param organisation whose collections are kept: that of the node
  * @param retention blocks after which a pushed set goes that no transaction has claimed; up to twice as many pass until it does
  * @param logsPurgedKeys whether the log names a purged key itself, and not only its hash
+ * @param pullRetryThreshold how long a Go peer holds a commit for a missing set; queries of the set's collection fail for that long
  */
-public record PrivateDataSettings(MspId organisation, int retention, boolean logsPurgedKeys) {
+public record PrivateDataSettings(
+        MspId organisation, int retention, boolean logsPurgedKeys, Duration pullRetryThreshold) {
 
-    /** Settings that keep purged keys out of the log. */
+    /** Settings that keep purged keys out of the log, with the threshold of Fabric's sample configuration. */
     public PrivateDataSettings(MspId organisation, int retention) {
-        this(organisation, retention, false);
+        this(organisation, retention, false, Duration.ofSeconds(60));
     }
 }

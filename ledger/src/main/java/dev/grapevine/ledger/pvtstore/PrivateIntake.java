@@ -76,14 +76,14 @@ final class PrivateIntake {
                     "not-a-member", tables.settings.organisation() + " is not in collection " + set.collection());
         }
         // Stored first and looked up afterwards: either the commit finds the push, or the push finds the commit.
-        Verdict<Boolean> fresh = store(now, set, sender);
+        Verdict<Boolean> fresh = store(set, sender);
         Optional<TransactionPosition> committed = now.store()
                 .betweenCommits(() ->
                         tables.chain.positionOf(set.transaction()).filter(place -> now.isCommitted(place.block())));
         if (committed.isEmpty()) {
             return fresh.map(isFresh -> Kept.of(isFresh, collection));
         }
-        removePushes(now, set.transaction());
+        removePushes(set.transaction());
         SetId id = new SetId(new Height(committed.get().block(), committed.get().index()), set.collection());
         return applyLate(now, id, List.of(set.writes())) == Receipt.MISMATCH
                 ? Verdict.rejected("mismatch", "the committed transaction has other private data")
@@ -91,13 +91,13 @@ final class PrivateIntake {
     }
 
     /** Sets of transactions that were never submitted must not keep a sender out for days, so at its limit its stale sets make room. */
-    private Verdict<Boolean> store(CurrentState now, PrivateWriteSet set, ByteString sender) {
+    private Verdict<Boolean> store(PrivateWriteSet set, ByteString sender) {
         Verdict<Boolean> fresh = tables.pushed.add(set, sender, tables.now(), height.getAsLong());
         if (fresh.isAccepted() || nextEviction.getOrDefault(sender, Instant.MIN).isAfter(tables.now())) {
             return fresh;
         }
         nextEviction.put(sender, tables.now().plus(BETWEEN_EVICTIONS));
-        now.betweenCommits(() -> tables.pushed.removeBefore(tables.now().minus(STALE), sender::equals));
+        tables.state.exclusively(() -> tables.pushed.removeBefore(tables.now().minus(STALE), sender::equals));
         return tables.pushed.add(set, sender, tables.now(), height.getAsLong());
     }
 
@@ -187,7 +187,7 @@ final class PrivateIntake {
                                 height.getAsLong())
                         .isAccepted();
         if (now.store().betweenCommits(() -> now.isCommitted(block))) {
-            removePushes(now, expected.transaction());
+            removePushes(expected.transaction());
             return applyLate(now, id, payloads);
         }
         if (set.isEmpty()) {
@@ -196,9 +196,8 @@ final class PrivateIntake {
         return stored ? Receipt.TAKEN : Receipt.TOO_EARLY;
     }
 
-    private void removePushes(CurrentState now, ByteString transaction) {
-        now.betweenCommits(
-                () -> tables.write(changes -> tables.pushed.remove(changes.open, changes.batch, transaction)));
+    private void removePushes(ByteString transaction) {
+        tables.write(changes -> tables.pushed.remove(changes.open, changes.batch, transaction));
     }
 
     /** Hashes and parses outside the lock, so that no commit waits for a large set; only a purge in between makes that count for nothing. */

@@ -41,6 +41,9 @@ public final class PrivateTables implements StateParticipant {
     /** The last block that has purged a key since the ledger was opened or cleared; -1 if there is none. It is set before that block is written. */
     volatile long lastPurge = -1;
 
+    /** Whether the values of a Go peer that ran here before are being imported. */
+    volatile boolean importing;
+
     private final Predicate<Definition.Collection> kept;
     private final Supplier<Instant> clock;
 
@@ -139,13 +142,11 @@ public final class PrivateTables implements StateParticipant {
     }
 
     Optional<MissingNote> note(SetId set) {
-        return chain.use(open -> Optional.ofNullable(TableRows.get(open, Table.PRIVATE_MISSING, PrivateRows.set(set))))
-                .map(MissingNote::parse);
+        return chain.get(Table.PRIVATE_MISSING, PrivateRows.set(set)).map(MissingNote::parse);
     }
 
     /** A stored set, without purged keys; empty if the set is not here or has expired. */
     Optional<ByteString> set(SetId set) {
-        return chain.use(open -> Optional.ofNullable(TableRows.get(open, Table.PRIVATE_SETS, PrivateRows.set(set))))
-                .map(UnsafeByteOperations::unsafeWrap);
+        return chain.get(Table.PRIVATE_SETS, PrivateRows.set(set)).map(UnsafeByteOperations::unsafeWrap);
     }
 }

@@ -1,13 +1,13 @@
 package dev.grapevine.ledger.pvtstore;
 
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.rocks.OnDemandThread;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +21,6 @@ final class PrivateUpkeep implements AutoCloseable {
     private static final int STEPS = 1000;
 
     private final PrivateTables tables;
-    private final Supplier<CurrentState> state;
     private final MissingScan scan;
     private final Erasure erasure;
     private final ThreadPoolExecutor thread;
@@ -29,12 +28,11 @@ final class PrivateUpkeep implements AutoCloseable {
     private final AtomicBoolean scanQueued = new AtomicBoolean();
     private volatile boolean closed;
 
-    PrivateUpkeep(PrivateTables tables, Supplier<CurrentState> state, MissingScan scan, Scheduler clock) {
+    PrivateUpkeep(PrivateTables tables, MissingScan scan, Scheduler clock) {
         this.tables = tables;
-        this.state = state;
         this.scan = scan;
-        this.erasure = new Erasure(tables, state);
-        this.thread = PushWriter.threadOnDemand("ledger-upkeep-" + tables.channel);
+        this.erasure = new Erasure(tables);
+        this.thread = OnDemandThread.named("ledger-upkeep-" + tables.channel);
         Runnable unused = tables.listen(new PrivateDataListener() {
             @Override
             public void listChanged() {
@@ -46,8 +44,8 @@ final class PrivateUpkeep implements AutoCloseable {
     }
 
     private void round() {
-        execute(() -> state.get()
-                .betweenCommits(() -> tables.pushed.removeBefore(tables.now().minus(MAX_AGE), sender -> true)));
+        execute(() -> tables.state.exclusively(
+                () -> tables.pushed.removeBefore(tables.now().minus(MAX_AGE), sender -> true)));
         execute(erasure::look);
         scanSoon();
     }

@@ -1,13 +1,12 @@
 package dev.grapevine.ledger.pvtstore;
 
+import dev.grapevine.ledger.rocks.OnDemandThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -18,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * does all writes that are queued and syncs the log once.
  */
 final class PushWriter implements AutoCloseable {
-    private static final int IDLE_SECONDS = 10;
-
     private final Supplier<Runnable> syncs;
     private final Queue<Write<?>> waiting = new ConcurrentLinkedQueue<>();
     private final ThreadPoolExecutor thread;
@@ -40,19 +37,7 @@ final class PushWriter implements AutoCloseable {
     /** @param syncs asked before a group of writes for what makes that group durable */
     PushWriter(String channel, Supplier<Runnable> syncs) {
         this.syncs = syncs;
-        this.thread = threadOnDemand("ledger-pushes-" + channel);
-    }
-
-    /** One thread that exists only while it has work. */
-    static ThreadPoolExecutor threadOnDemand(String name) {
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, name);
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+        this.thread = OnDemandThread.named("ledger-pushes-" + channel);
     }
 
     /**

@@ -7,7 +7,6 @@ import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.PrivateValues;
@@ -19,10 +18,10 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** A temporary state that keeps the private data of all collections, to validate a chain outside of a node. One thread at a time. */
 public final class ReplayedPrivateData implements AutoCloseable {
@@ -63,9 +62,9 @@ public final class ReplayedPrivateData implements AutoCloseable {
         return store;
     }
 
-    /** The private values of a snapshot of the state. Nobody pulls missing values here, so no read waits for one. */
+    /** The private values of a snapshot of the state. Nobody pulls missing values here, so no read waits for one, and queries omit them. */
     public PrivateValues values(StateSnapshot snapshot) {
-        return new StoredPrivateValues(tables, snapshot, Long.MAX_VALUE);
+        return new StoredPrivateValues(tables, snapshot, Duration.ZERO, Duration.ZERO);
     }
 
     /** Takes a set of a committed block; false if the set does not match the hashes of a valid transaction. */
@@ -92,8 +91,7 @@ public final class ReplayedPrivateData implements AutoCloseable {
     private Change change(Space collection, ByteString keyHash) {
         StateEntry hash = store.get(collection, keyHash);
         byte[] row = tables.chain
-                .use(open -> Optional.ofNullable(
-                        TableRows.get(open, Table.PRIVATE_KEYS, StateKeys.entry(collection, keyHash))))
+                .get(Table.PRIVATE_KEYS, StateKeys.entry(collection, keyHash))
                 .orElse(null);
         return hash != null
                         && row != null

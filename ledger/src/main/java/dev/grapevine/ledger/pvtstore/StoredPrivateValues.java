@@ -6,7 +6,7 @@ import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.KeyCursor;
@@ -20,8 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -42,23 +44,34 @@ final class StoredPrivateValues implements PrivateValues {
     /** A private write set that has been missing for longer is not about to arrive. */
     private static final Duration FRESH = Duration.ofSeconds(10);
 
-    /** A range query looks at this many of the newest missing write sets. */
-    private static final int MAX_FRESH = 10_000;
+    /** A query looks at this many of the newest missing write sets, and fails if there are more recent ones. */
+    private static final int MAX_RECENT = 10_000;
 
     private final PrivateTables tables;
     private final StateSnapshot snapshot;
     private final long freshSince;
+    private final long heldSince;
+    private final boolean importing;
     private final Set<SetId> awaited = new HashSet<>();
 
     StoredPrivateValues(PrivateTables tables, StateSnapshot snapshot) {
-        this(tables, snapshot, tables.now().minus(FRESH).getEpochSecond());
+        this(tables, snapshot, FRESH, tables.settings.pullRetryThreshold());
     }
 
-    /** @param freshSince the second from which on missing write sets are waited for */
-    StoredPrivateValues(PrivateTables tables, StateSnapshot snapshot, long freshSince) {
+    /**
+     * @param fresh for how long after a write set has gone missing a read waits for it
+     * @param held for how long a Go peer would hold the commit for it
+     */
+    StoredPrivateValues(PrivateTables tables, StateSnapshot snapshot, Duration fresh, Duration held) {
         this.tables = tables;
         this.snapshot = snapshot;
-        this.freshSince = freshSince;
+        this.freshSince = firstSecondOf(fresh);
+        this.heldSince = firstSecondOf(held);
+        this.importing = tables.importing;
+    }
+
+    private long firstSecondOf(Duration past) {
+        return past.isZero() ? Long.MAX_VALUE : tables.now().minus(past).getEpochSecond();
     }
 
     /** The entry of a private key with its plain value; empty if the key does not exist or the snapshot lacks its value. */
@@ -99,30 +112,36 @@ final class StoredPrivateValues implements PrivateValues {
         ByteString keyHash = Sha256.of(key);
         return snapshot.entry(collection, keyHash).flatMap(hashed -> {
             SetId set = new SetId(hashed.version(), collection);
-            await(List.of(set));
+            await(Set.of(set));
             return tables.chain
-                    .use(open -> Optional.ofNullable(
-                            TableRows.get(open, Table.PRIVATE_KEYS, StateKeys.entry(collection, keyHash))))
+                    .get(Table.PRIVATE_KEYS, StateKeys.entry(collection, keyHash))
                     .flatMap(row -> matching(collection, keyHash, PrivateRows.valueOf(row)))
-                    .or(() -> entries(set, key::equals).map(KeyedEntry::entry).findFirst());
+                    .or(() -> entries(collection, arrived(set), key::equals)
+                            .map(KeyedEntry::entry)
+                            .findFirst());
         });
     }
 
-    /** The wanted keys of a write set that is stored by now, as far as the snapshot has the hashes of their values. */
-    private Stream<KeyedEntry> entries(SetId set, Predicate<ByteString> wanted) {
-        return tables.set(set).flatMap(PrivateSet::read).stream()
-                .flatMap(stored -> stored.writes().stream())
+    /** The write set as it is stored by now; an empty one if it is still missing. */
+    private PrivateSet arrived(SetId set) {
+        return tables.set(set).flatMap(PrivateSet::read).orElse(PrivateSet.EMPTY);
+    }
+
+    /** The wanted keys of a write set, as far as the snapshot has the hashes of their values. */
+    private Stream<KeyedEntry> entries(Space collection, PrivateSet set, Predicate<ByteString> wanted) {
+        return set.writes().stream()
                 .filter(write -> wanted.test(write.key()))
-                .flatMap(write -> matching(set.collection(), write.keyHash(), write.value())
-                        .map(entry -> new KeyedEntry(write.key(), entry))
-                        .stream());
+                .flatMap(
+                        write -> matching(collection, write.keyHash(), write.value())
+                                .map(entry -> new KeyedEntry(write.key(), entry))
+                                .stream());
     }
 
     /**
      * Has the caller retry when those of the write sets that are being pulled have arrived, once for each set. A Go peer would have held the
      * commit back for them, so applications read right after a commit and expect the values to be there.
      */
-    private void await(List<SetId> sets) {
+    private void await(Set<SetId> sets) {
         Set<SetId> lacking = ConcurrentHashMap.newKeySet();
         sets.stream().filter(awaited::add).forEach(lacking::add);
         if (lacking.isEmpty()) {
@@ -155,9 +174,28 @@ final class StoredPrivateValues implements PrivateValues {
 
     @Override
     public List<KeyedEntry> arrivedLate(Space collection) {
-        List<SetId> missing = freshlyMissing(collection);
-        await(missing);
-        return missing.stream().flatMap(set -> entries(set, key -> true)).toList();
+        if (importing) {
+            throw incomplete(collection, "the Go peer's private data is still being imported");
+        }
+        Map<SetId, MissingNote> missing = recentlyMissing(collection);
+        await(missing.keySet());
+        List<KeyedEntry> late = new ArrayList<>();
+        missing.forEach((id, note) -> {
+            PrivateSet set = arrived(id);
+            // A set lacks keys, too, if they were purged or have expired since the snapshot was taken.
+            if (note.since() >= heldSince
+                    && !set.keyHashes().containsAll(note.expected().writes().keySet())) {
+                throw incomplete(collection, "the write set of transaction " + id.place() + " has not arrived");
+            }
+            entries(collection, set, key -> true).forEach(late::add);
+        });
+        return late;
+    }
+
+    /** The gateway tries another peer when it reads the first words. */
+    private static EndorsementException incomplete(Space collection, String cause) {
+        return new EndorsementException(Simulator.NOT_AVAILABLE + ": " + cause + ", so a query of collection "
+                + collection + " could miss keys; try again");
     }
 
     @Override
@@ -169,24 +207,30 @@ final class StoredPrivateValues implements PrivateValues {
         return range;
     }
 
-    /** The write sets of a collection that had just gone missing when the snapshot was taken. */
-    private List<SetId> freshlyMissing(Space collection) {
+    /** The write sets of a collection that had recently gone missing when the snapshot was taken. */
+    private Map<SetId, MissingNote> recentlyMissing(Space collection) {
+        long since = Math.min(freshSince, heldSince);
         return snapshot.read((open, options) -> {
-            List<SetId> sets = new ArrayList<>();
+            Map<SetId, MissingNote> sets = new TreeMap<>();
             try (RocksIterator notes = open.db().newIterator(open.of(Table.PRIVATE_MISSING), options)) {
                 notes.seekToLast();
-                for (int seen = 0;
-                        seen < MAX_FRESH && notes.isValid() && MissingNote.since(notes.value()) >= freshSince;
-                        seen++) {
+                for (int seen = 0; seen < MAX_RECENT && isSince(notes, since); seen++) {
                     SetId set = PrivateRows.set(notes.key());
                     if (set.collection().equals(collection)) {
-                        sets.add(set);
+                        sets.put(set, MissingNote.parse(notes.value()));
                     }
                     notes.prev();
                 }
                 notes.status();
+                if (isSince(notes, heldSince)) {
+                    throw incomplete(collection, "more than " + MAX_RECENT + " recent write sets have not arrived");
+                }
             }
             return sets;
         });
+    }
+
+    private static boolean isSince(RocksIterator notes, long second) {
+        return notes.isValid() && MissingNote.since(notes.value()) >= second;
     }
 }

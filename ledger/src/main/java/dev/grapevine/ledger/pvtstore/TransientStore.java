@@ -75,6 +75,7 @@ final class TransientStore {
     void count() {
         bySender.clear();
         all.set(0);
+        bytes.set(0);
         chain.run(open ->
                 TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(), (key, note) -> charge(Note.parse(note), 1)));
     }
@@ -95,7 +96,7 @@ final class TransientStore {
         byte[] key = PrivateRows.note(pushed.transaction(), pushed.collection(), Sha256.of(pushed.writes()));
         Note note = new Note(
                 height, arrival.getEpochSecond(), Math.max(pushed.writes().size(), MIN_CHARGE), sender);
-        if (chain.use(open -> open.db().get(open.of(Table.TRANSIENT), key)) != null) {
+        if (chain.get(Table.TRANSIENT, key).isPresent()) {
             return Verdict.accepted(false);
         }
         if (!sender.equals(IMPORTED) && !hasRoom(note)) {
@@ -145,8 +146,8 @@ final class TransientStore {
     }
 
     boolean has(ByteString transaction, Space collection, ByteString hash) {
-        return chain.use(
-                open -> TableRows.get(open, Table.TRANSIENT, PrivateRows.note(transaction, collection, hash)) != null);
+        return chain.get(Table.TRANSIENT, PrivateRows.note(transaction, collection, hash))
+                .isPresent();
     }
 
     /** The set with this hash. */
@@ -194,8 +195,7 @@ final class TransientStore {
     }
 
     Optional<ByteString> set(Entry entry) {
-        return chain.use(open -> Optional.ofNullable(TableRows.get(
-                        open, Table.TRANSIENT, PrivateRows.pushed(entry.row().toByteArray()))))
+        return chain.get(Table.TRANSIENT, PrivateRows.pushed(entry.row().toByteArray()))
                 .map(UnsafeByteOperations::unsafeWrap);
     }
 

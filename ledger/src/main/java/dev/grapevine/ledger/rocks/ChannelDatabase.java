@@ -142,6 +142,11 @@ public abstract class ChannelDatabase implements AutoCloseable {
         }
     }
 
+    /** The value of a row, if there is one. */
+    public Optional<byte[]> get(Table table, byte[] key) {
+        return use(open -> Optional.ofNullable(TableRows.get(open, table, key)));
+    }
+
     /** Does something if the database is open; what is closed needs no tidying up. */
     public void ifOpen(Consumer<RocksTables> action) {
         Lock shared = lock.readLock();

@@ -40,6 +40,7 @@ public interface LedgerMoment extends WorldState, AutoCloseable {
      * The private keys from {@code start} on that this peer has, up to and without {@code end}, which may be empty for the last. Close it.
      *
      * @throws RetryLaterException if values of the collection are being pulled
+     * @throws EndorsementException if values are still missing for which a Go peer would be holding the commit
      */
     KeyCursor scanPrivate(Space collection, ByteString start, ByteString end);
 

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.state.EntryCursor;
@@ -35,6 +36,7 @@ public interface PrivateValues {
      * The values of a collection that belong to the snapshot and have arrived since it was taken.
      *
      * @throws RetryLaterException if such values are being pulled
+     * @throws EndorsementException if values are still missing for which a Go peer would be holding the commit
      */
     default List<KeyedEntry> arrivedLate(Space collection) {
         return List.of();

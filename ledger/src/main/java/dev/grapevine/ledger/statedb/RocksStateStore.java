@@ -125,8 +125,9 @@ public final class RocksStateStore implements StateStore {
 
     @Override
     public @Nullable StateEntry get(Space space, ByteString key) {
-        byte[] value = chain.use(open -> open.db().get(open.of(Table.STATE), StateKeys.entry(space, key)));
-        return value == null ? null : StateKeys.entry(value);
+        return chain.get(Table.STATE, StateKeys.entry(space, key))
+                .map(StateKeys::entry)
+                .orElse(null);
     }
 
     @Override
@@ -148,8 +149,9 @@ public final class RocksStateStore implements StateStore {
 
     @Override
     public boolean hasTransaction(ByteString id) {
-        byte[] place = chain.use(open -> open.db().get(open.of(Table.IDS), Keys.transaction(id)));
-        return place != null && ChainKeys.isBefore(place, savepoint.height());
+        return chain.get(Table.IDS, Keys.transaction(id))
+                .filter(place -> ChainKeys.isBefore(place, savepoint.height()))
+                .isPresent();
     }
 
     @Override
@@ -169,7 +171,8 @@ public final class RocksStateStore implements StateStore {
         }
     }
 
-    private void exclusively(Runnable action) {
+    /** As {@link #betweenCommits}, for an action without a result. */
+    public void exclusively(Runnable action) {
         betweenCommits(() -> {
             action.run();
             return true;

@@ -148,6 +148,7 @@ class IndexTest {
 
         try (LedgerMoment moment = peer.moment()) {
             assertThatThrownBy(() -> moment.documents().orElseThrow().in(OURS)).isInstanceOf(RetryLaterException.class);
+            assertThatThrownBy(() -> moment.documents().orElseThrow().in(OURS)).hasMessageContaining("could miss keys");
             peer.channel.offer("ours", place, late);
 
             assertThat(keys(moment.documents().orElseThrow().in(OURS), SORTED)).containsExactly("b", "a", "c", "d");

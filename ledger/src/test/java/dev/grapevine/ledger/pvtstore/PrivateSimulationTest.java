@@ -154,7 +154,34 @@ class PrivateSimulationTest {
         assertThatThrownBy(() -> get(simulation, "k1"))
                 .isExactlyInstanceOf(EndorsementException.class)
                 .hasMessageStartingWith(Simulator.NOT_AVAILABLE);
-        assertThat(range(simulation)).isEmpty();
+    }
+
+    @Test
+    void aRangeFailsWhileAGoPeerWouldHoldTheCommitAndOmitsKeysAfterwards() {
+        channel.write("ours", set("a", "2", "b", "1"));
+        channel.writeWithout("ours", set("a", "1", "c", "1"));
+        channel.writeWithout("short", SECRET);
+        try (Simulator simulation = simulation()) {
+            assertThrows(RetryLaterException.class, () -> range(simulation));
+            assertRangeFails(simulation);
+        }
+
+        channel.pass(Duration.ofSeconds(59));
+        try (Simulator simulation = simulation()) {
+            assertRangeFails(simulation);
+        }
+
+        channel.pass(Duration.ofSeconds(2));
+        channel.writeWithout("short", SECRET);
+        try (Simulator simulation = simulation()) {
+            assertThat(range(simulation)).containsExactly("b=1");
+        }
+    }
+
+    private static void assertRangeFails(Simulator simulation) {
+        assertThatThrownBy(() -> range(simulation))
+                .isExactlyInstanceOf(EndorsementException.class)
+                .hasMessageStartingWith(Simulator.NOT_AVAILABLE);
     }
 
     @Test
@@ -177,9 +204,7 @@ class PrivateSimulationTest {
     }
 
     @Test
-    void seesNothingOfAKeyThatWasPurgedBeforeItBeganOrBeforeTheValueArrived() {
-        channel.write("ours", set("early", "1"));
-        channel.purge("ours", "early");
+    void aRangeFailsRatherThanOmitAKeyThatWasPurgedBeforeItsValueArrived() {
         KVRWSet late = set("kept", "2", "late", "3");
         Height place = channel.writeWithout("ours", late);
 
@@ -187,8 +212,11 @@ class PrivateSimulationTest {
             channel.purge("ours", "late");
             channel.offer("ours", place, late);
 
-            assertThat(range(simulation)).containsExactly("kept=2");
+            assertRangeFails(simulation);
             assertThatThrownBy(() -> get(simulation, "late")).hasMessageStartingWith(Simulator.NOT_AVAILABLE);
+        }
+        try (Simulator simulation = simulation()) {
+            assertThat(range(simulation)).containsExactly("kept=2");
         }
     }
 }
