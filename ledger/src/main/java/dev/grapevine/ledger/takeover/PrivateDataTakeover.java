@@ -98,8 +98,9 @@ public final class PrivateDataTakeover {
             return CompletableFuture.completedFuture(new Summary(0, 0, 0));
         }
         PrivateDataTakeover takeover = new PrivateDataTakeover(goPeer, ledger, loop, disk);
+        takeover.privateData.setImporting(takeover.isFirstTakeover);
         takeover.attemptAfter(Duration.ZERO);
-        return takeover.result;
+        return takeover.result.whenComplete((summary, failure) -> takeover.privateData.setImporting(false));
     }
 
     private void attemptAfter(Duration pause) {
@@ -111,7 +112,8 @@ public final class PrivateDataTakeover {
             Optional<String> obstacle = ledger.obstacle();
             if (obstacle.isPresent()) {
                 giveUp(new IllegalStateException(obstacle.get()));
-            } else if (isReady() && importAll()) {
+            } else if (isReady() && importCommitted()) {
+                importUncommittedOnce();
                 finish();
             } else {
                 attemptAfter(LOOK);
@@ -136,7 +138,7 @@ public final class PrivateDataTakeover {
     }
 
     /** Returns false if some sets cannot be taken yet: their blocks are not here, or a new block has started another scan. */
-    private boolean importAll() throws IOException {
+    private boolean importCommitted() throws IOException {
         tooEarly = false;
         if (isFirstTakeover || missing() > 0) {
             goPeer.readCommittedSets(ledger.channel(), (id, set) -> {
@@ -146,7 +148,6 @@ public final class PrivateDataTakeover {
             });
             writeBatch();
         }
-        importUncommittedOnce();
         if (ledger.validatedHeight() < neededHeight) {
             LOG.info(
                     "Private data takeover waits for blocks: channel={} neededHeight={}",
@@ -156,10 +157,13 @@ public final class PrivateDataTakeover {
         return !tooEarly && isReady();
     }
 
-    /** Imported again at each start, a set that no transaction claims would never expire, and would outlive the purge of its key. */
+    /**
+     * Imported again at each start, a set that no transaction claims would never expire, and would outlive the purge of its key. This step
+     * comes last, since its mark also tells the next start that the takeover has finished.
+     */
     private void importUncommittedOnce() throws IOException {
 
-        if (Files.notExists(mark)) {
+        if (isFirstTakeover) {
             goPeer.readUncommittedSets(ledger.channel(), set -> {
                 uncommittedBatch.add(set);
                 added(set.writes());

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.takeover;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignaturePolicy;
@@ -19,7 +20,11 @@ import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover.Summary;
@@ -84,6 +89,10 @@ class PrivateDataTakeoverTest {
         Files.createDirectories(folder.resolve("ledgersData/chains/chains/handmade"));
         ledgers = LedgerDirectory.open(folder.resolve("ledgers"), Meters.NONE);
         ledgers.create(HandmadeChannel.NAME, channel.genesis().toByteString());
+        openLedger();
+    }
+
+    private void openLedger() {
         ledger = ledgers.open(
                 HandmadeChannel.NAME,
                 loop,
@@ -133,6 +142,56 @@ class PrivateDataTakeoverTest {
         commit("later", false);
 
         assertThat(summary.join()).isEqualTo(new Summary(1, 0, 0));
+    }
+
+    @Test
+    void stillWaitsForThoseBlocksAfterARestart() throws IOException {
+        define(ORG1, ORG2);
+        store(Height.ofBlock(ledger.height()), write("later", 10));
+        while (!data.hasListedAllMissing()) {
+            Thread.onSpinWait();
+        }
+        CompletableFuture<Summary> interrupted = takeOver();
+        firstLook.join();
+        ledger.close();
+        assertThatThrownBy(interrupted::join).hasMessageContaining("closed");
+        openLedger();
+
+        CompletableFuture<Boolean> looked = new CompletableFuture<>();
+        CompletableFuture<Summary> summary = PrivateDataTakeover.start(
+                folder,
+                ledger,
+                loop,
+                task -> threads.execute(() -> {
+                    task.run();
+                    looked.complete(true);
+                }));
+        looked.join();
+        commit("later", false);
+
+        assertThat(summary.join()).isEqualTo(new Summary(1, 0, 0));
+    }
+
+    @Test
+    void aRangeQueryFailsUntilTheGoPeersValuesAreImported() throws IOException {
+        define(ORG2);
+        commit("early", true);
+        holdTheScan();
+        define(ORG1, ORG2);
+
+        CompletableFuture<Summary> summary = takeOver();
+        assertThatThrownBy(this::prices).hasMessageStartingWith(Simulator.NOT_AVAILABLE);
+        scanMayGoOn.complete(null);
+
+        assertThat(summary.join().committed()).isOne();
+        assertThat(prices()).hasSize(1);
+    }
+
+    private List<KeyedEntry> prices() {
+        try (LedgerMoment moment = ledger.moment();
+                KeyCursor keys = moment.scanPrivate(PRICES, ByteString.EMPTY, ByteString.EMPTY)) {
+            return keys.take(10, Long.MAX_VALUE);
+        }
     }
 
     @Test
