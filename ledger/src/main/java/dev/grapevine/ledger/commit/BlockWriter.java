@@ -20,6 +20,11 @@ interface BlockWriter {
         return 0;
     }
 
+    /** Runs the reopening of the database after a disk error, and resumes with what is on the disk. */
+    default void recover(Runnable reopening) {
+        reopening.run();
+    }
+
     /** Tells listeners of the work done so far, all of which is durable now. */
     default void publish() {}
 }

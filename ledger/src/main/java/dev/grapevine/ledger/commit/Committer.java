@@ -42,7 +42,6 @@ final class Committer implements AutoCloseable {
     private final Chain chain;
     private final BlockWriter writer;
     private final Runnable sync;
-    private final Runnable recovery;
     private final BiConsumer<Append, @Nullable Throwable> report;
     private final Thread thread;
     private final Meters.Counter syncs;
@@ -64,7 +63,6 @@ final class Committer implements AutoCloseable {
 
     /**
      * @param sync makes durable what was written
-     * @param recovery has chain and writer begin anew with what is on the disk, or throws if that still fails
      * @param report told the outcome of each append, in order, on this thread
      */
     Committer(
@@ -73,7 +71,6 @@ final class Committer implements AutoCloseable {
             Chain chain,
             BlockWriter writer,
             Runnable sync,
-            Runnable recovery,
             Meters meters,
             BiConsumer<Append, @Nullable Throwable> report) {
         this.channel = channel;
@@ -81,7 +78,6 @@ final class Committer implements AutoCloseable {
         this.chain = chain;
         this.writer = writer;
         this.sync = sync;
-        this.recovery = recovery;
         this.report = report;
         this.written = chain.tip();
         this.syncs = meters.counter("ledger_wal_syncs", "channel", channel);
@@ -192,7 +188,10 @@ final class Committer implements AutoCloseable {
 
     private void recover() {
         try {
-            recovery.run();
+            writer.recover(() -> {
+                database.reopen();
+                chain.recover();
+            });
             written = chain.tip();
             recovered = written.height();
             interruption = failure;

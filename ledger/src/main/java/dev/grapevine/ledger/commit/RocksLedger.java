@@ -5,7 +5,6 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.Tip;
-import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.index.ChannelIndexes;
@@ -79,7 +78,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
                 validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
         BlockWriter writer =
                 validation == null ? next -> store.write(next.block().block()) : validation;
-        this.committer = new Committer(channel.name(), store, chain, writer, sync, this::recover, meters, this::report);
+        this.committer = new Committer(channel.name(), store, chain, writer, sync, meters, this::report);
         heightGauge.set((double) tip.height());
         validatedHeight.set((double) validatedHeight());
     }
@@ -102,7 +101,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         RocksLedger ledger;
         try {
             ledger = new RocksLedger(channel, store, settings, export, sync, loop, readers, meters);
-        } catch (LedgerException e) {
+        } catch (RuntimeException e) {
             store.close();
             throw e;
         }
@@ -138,23 +137,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     @Override
     public void append(VerifiedBlock block, Consumer<@Nullable Throwable> done) {
         if (closed.get()) {
-            loop.execute(() -> done.accept(closedFault()));
+            loop.execute(() -> done.accept(new IllegalStateException(obstacle().orElseThrow())));
         } else if (!committer.offer(
                 new Append(block, validation == null ? null : validation.examine(block.block()), done))) {
             loop.execute(() -> done.accept(new IllegalStateException("more than " + Committer.MAX_QUEUED
                     + " blocks of channel " + channel + " are waiting for the disk")));
-        }
-    }
-
-    private void recover() {
-        Runnable reopening = () -> {
-            store.reopen();
-            chain.recover();
-        };
-        if (validation == null) {
-            reopening.run();
-        } else {
-            validation.recover(reopening);
         }
     }
 
@@ -304,12 +291,6 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         if (validation == null) {
             throw new IllegalStateException("the ledger of channel " + channel + " does not validate blocks");
         }
-        if (chain.first() > 0) {
-            throw new IllegalStateException("the ledger of channel " + channel
-                    + " was created from a snapshot and lacks the blocks before " + chain.first()
-                    + ", so its state cannot be rebuilt; leave the channel, move its ledger away, and join"
-                    + " from a snapshot again");
-        }
         validation.restart(from);
         committer.wake();
     }
@@ -329,10 +310,6 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         } catch (RejectedExecutionException busy) {
             loop.execute(() -> done.accept(null, busy));
         }
-    }
-
-    private IllegalStateException closedFault() {
-        return new IllegalStateException("the ledger of channel " + channel + " is closed");
     }
 
     /** Writes what was appended, waits for readers and releases the files. Blocks; not for the loop. */

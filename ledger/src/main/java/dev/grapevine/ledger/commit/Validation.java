@@ -97,8 +97,8 @@ final class Validation implements BlockWriter {
         this.backlog = new ValidationRun(validator, settings.workers());
     }
 
-    /** Runs the reopening of the database, and resumes with what is on the disk. */
-    void recover(Runnable reopening) {
+    @Override
+    public void recover(Runnable reopening) {
         state.reopen(reopening);
         judged = chain.judgedHeight();
         // The listener has yet to hear of the blocks that have reached the disk despite the failure.
@@ -176,6 +176,13 @@ final class Validation implements BlockWriter {
      * @param from number of the first block whose verdict is not taken over
      */
     void restart(long from) {
+        long first = chain.base().height();
+        if (first > 0) {
+            throw new IllegalStateException("the ledger of channel " + channel
+                    + " was created from a snapshot and lacks the blocks before " + first
+                    + ", so its state cannot be rebuilt; leave the channel, move its ledger away, and join"
+                    + " from a snapshot again");
+        }
         rebuildFrom = from;
     }
 
