@@ -277,6 +277,8 @@ final class Validation implements BlockWriter {
         Long from = rebuildFrom;
         if (from != null) {
             state.clear(from);
+            // Otherwise a reopening after a disk error would bring back the old state, as if the rebuild had finished.
+            chain.sync();
             validator = begin();
             backlog = new ValidationRun(validator, settings.workers());
             obstacle = null;
