@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record Invocation(
         TxValidationCode fault, ByteString chaincode, ReadWriteSet changes, List<SignedData> endorsements) {
     private static final MessageType EXTENSION = MessageType.of(ChaincodeHeaderExtension.getDescriptor());
-    private static final MessageType ACTION = MessageType.of(ChaincodeAction.getDescriptor());
+    static final MessageType ACTION = MessageType.of(ChaincodeAction.getDescriptor());
     private static final MessageType EVENT = MessageType.of(ChaincodeEvent.getDescriptor());
 
     private static Invocation faulty(TxValidationCode fault) {

@@ -14,6 +14,7 @@ import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
+import org.hyperledger.fabric.protos.peer.ChaincodeAction;
 import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
 import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
 import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
@@ -74,17 +75,33 @@ public final class TransactionParser {
                 .orElse(Instant.EPOCH);
     }
 
-    private static Optional<Headers> headers(ByteString entry) {
+    /** The reads and writes of a transaction that is known to be valid. Unlike {@link #parse}, this computes no hash. */
+    public static Optional<ReadWriteSet> changes(ByteString entry) {
+        return payload(entry)
+                .map(payload -> Fields.read(TRANSACTION, payload.bytes(Payload.DATA_FIELD_NUMBER)))
+                .flatMap(transaction -> transaction.messages(Transaction.ACTIONS_FIELD_NUMBER).stream()
+                        .findFirst())
+                .map(action -> Fields.read(ACTION_PAYLOAD, action.bytes(TransactionAction.PAYLOAD_FIELD_NUMBER)))
+                .map(payload -> payload.message(ChaincodeActionPayload.ACTION_FIELD_NUMBER))
+                .map(endorsed -> Fields.read(
+                        RESPONSE, endorsed.bytes(ChaincodeEndorsedAction.PROPOSAL_RESPONSE_PAYLOAD_FIELD_NUMBER)))
+                .map(response ->
+                        Fields.read(Invocation.ACTION, response.bytes(ProposalResponsePayload.EXTENSION_FIELD_NUMBER)))
+                .map(action -> ReadWriteSet.read(action.bytes(ChaincodeAction.RESULTS_FIELD_NUMBER)));
+    }
+
+    private static Optional<Fields> payload(ByteString entry) {
         return Optional.ofNullable(Fields.read(ENVELOPE, entry))
-                .map(envelope -> Fields.read(PAYLOAD, envelope.bytes(Envelope.PAYLOAD_FIELD_NUMBER)))
-                .map(payload -> Headers.of(payload.message(Payload.HEADER_FIELD_NUMBER)));
+                .map(envelope -> Fields.read(PAYLOAD, envelope.bytes(Envelope.PAYLOAD_FIELD_NUMBER)));
+    }
+
+    private static Optional<Headers> headers(ByteString entry) {
+        return payload(entry).map(payload -> Headers.of(payload.message(Payload.HEADER_FIELD_NUMBER)));
     }
 
     /** The content of a genesis block's entry, a serialised common.ConfigEnvelope. Nobody has to have signed it. */
     public static Optional<ByteString> genesisConfiguration(ByteString entry) {
-        return Optional.ofNullable(Fields.read(ENVELOPE, entry))
-                .map(envelope -> Fields.read(PAYLOAD, envelope.bytes(Envelope.PAYLOAD_FIELD_NUMBER)))
-                .map(payload -> payload.bytes(Payload.DATA_FIELD_NUMBER));
+        return payload(entry).map(payload -> payload.bytes(Payload.DATA_FIELD_NUMBER));
     }
 
     private static ParsedTransaction parse(Headers headers, SignedData submission, ByteString data) {

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.form.KeyAccess;
-import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
@@ -12,6 +11,7 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.ValidatedBlock;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +21,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -45,6 +44,11 @@ final class KeyHistory implements Iterator<KeyModification> {
 
     /** The row at which the next chunk begins; null after the oldest change. */
     private byte @Nullable [] rest;
+
+    private long lastBlock = -1;
+
+    /** Consecutive changes share one read of their block, also across chunks. The reference is weak since nobody is charged for the block. */
+    private WeakReference<List<ByteString>> lastTransactions = new WeakReference<>(List.of());
 
     KeyHistory(BlockStore chain, StateSnapshot snapshot, Space space, ByteString key) {
         this.chain = chain;
@@ -97,31 +101,35 @@ final class KeyHistory implements Iterator<KeyModification> {
         return new KeyModification(place, id, time, ByteString.copyFrom(row), isDeletion);
     }
 
-    /** Looks changes up in their transactions. Consecutive changes in one block share one read of that block. */
-    private final class BlockLookup {
-        private long block = -1;
-        private List<ByteString> transactions = List.of();
+    /** Looks a change up in its transaction. */
+    private KeyModification find(Height place) {
+        ByteString entry = transactions(place.block()).get((int) place.transaction());
+        KeyAccess.Write write = TransactionParser.changes(entry).stream()
+                .flatMap(changes -> changes.namespaces().stream())
+                .filter(namespace -> namespace.publicKeys().space().equals(space))
+                .flatMap(namespace -> namespace.publicKeys().writes().stream())
+                .filter(next -> next.key().equals(key))
+                .findFirst()
+                .orElseThrow(() -> chain.damaged(
+                        "its history names transaction " + place + " for a key that it does not write", null));
+        // The value is copied, or it would keep the whole block in memory.
+        ByteString value = ByteString.copyFrom(write.value().asReadOnlyByteBuffer());
+        return new KeyModification(
+                place,
+                TransactionParser.id(entry).toStringUtf8(),
+                TransactionParser.time(entry),
+                value,
+                write.isDeletion());
+    }
 
-        KeyModification find(Height place) {
-            if (place.block() != block) {
-                transactions = chain.transactions(place.block());
-                block = place.block();
-            }
-            ByteString entry = transactions.get((int) place.transaction());
-            ParsedTransaction transaction = TransactionParser.parse(entry);
-            KeyAccess.Write write = Stream.ofNullable(transaction.invocation())
-                    .flatMap(invocation -> invocation.changes().namespaces().stream())
-                    .filter(namespace -> namespace.publicKeys().space().equals(space))
-                    .flatMap(namespace -> namespace.publicKeys().writes().stream())
-                    .filter(next -> next.key().equals(key))
-                    .findFirst()
-                    .orElseThrow(() -> chain.damaged(
-                            "its history names transaction " + place + " for a key that it does not write", null));
-            // The value is copied, or it would keep the whole block in memory.
-            ByteString value = ByteString.copyFrom(write.value().asReadOnlyByteBuffer());
-            return new KeyModification(
-                    place, transaction.id().toStringUtf8(), TransactionParser.time(entry), value, write.isDeletion());
+    private List<ByteString> transactions(long block) {
+        List<ByteString> transactions = block == lastBlock ? lastTransactions.get() : null;
+        if (transactions == null) {
+            transactions = chain.transactions(block);
+            lastBlock = block;
+            lastTransactions = new WeakReference<>(transactions);
         }
+        return transactions;
     }
 
     /**
@@ -137,14 +145,13 @@ final class KeyHistory implements Iterator<KeyModification> {
         return snapshot.read((open, options) -> {
             List<KeyModification> changes = new ArrayList<>();
             try (RocksIterator rows = open.db().newIterator(open.of(Table.HISTORY), options)) {
-                BlockLookup blocks = new BlockLookup();
                 long bytes = 0;
                 for (rows.seekForPrev(from);
                         isAt(rows, from) && changes.size() < limit && bytes < maxBytes;
                         rows.prev()) {
                     Height place = StateKeys.place(rows.key());
                     byte[] row = rows.value();
-                    KeyModification change = row.length == 0 ? blocks.find(place) : parse(place, row);
+                    KeyModification change = row.length == 0 ? find(place) : parse(place, row);
                     bytes += change.value().size();
                     changes.add(change);
                 }

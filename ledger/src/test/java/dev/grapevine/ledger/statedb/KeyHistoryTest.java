@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,23 @@ class KeyHistoryTest {
         removeBlock(block);
 
         assertThatThrownBy(this::history).isInstanceOf(LedgerException.class).hasMessageContaining("is missing");
+    }
+
+    @Test
+    void privateWritesLeaveNoRow() {
+        KVRWSet secret = KVRWSet.newBuilder()
+                .addWrites(KVWrite.newBuilder().setKey("key").setValue(copyFromUtf8("secret")))
+                .build();
+        int before = blocks.use(open -> TableRows.keys(open, Table.HISTORY, new byte[0]))
+                .size();
+
+        channel.commit(channel.endorsed(
+                "shop",
+                ChaincodeChanges.of("shop").write("key", "public").writePrivate("_implicit_org_Org1MSP", secret)));
+
+        assertThat(history()).map(change -> change.value().toStringUtf8()).containsExactly("public");
+        assertThat(blocks.<List<byte[]>>use(open -> TableRows.keys(open, Table.HISTORY, new byte[0])))
+                .hasSize(before + 1);
     }
 
     @Test
