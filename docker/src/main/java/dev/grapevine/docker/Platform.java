@@ -22,7 +22,7 @@ enum Platform {
     /** Builds the module at the root of the sources, or else the module at the package's path, or else a package in GOPATH. */
     private static final String GO_BUILD = """
             set -e
-            target=%s
+            target=$1
             src=/chaincode/input/src
             build() { go build -v %s-o /chaincode/output/chaincode "$@"; }
             if [ -f "$src/go.mod" ]; then
@@ -52,10 +52,9 @@ enum Platform {
 
     private static final String NODE_START = """
             set -e
-            address=%s
-            if [ -x /chaincode/start.sh ]; then exec /chaincode/start.sh --peer.address "$address"; fi
+            if [ -x /chaincode/start.sh ]; then exec /chaincode/start.sh --peer.address "$1"; fi
             cd /usr/local/src
-            npm start -- --peer.address "$address"
+            npm start -- --peer.address "$1"
             """;
 
     /** Where the runtime image expects the result of the build. */
@@ -95,15 +94,14 @@ enum Platform {
     }
 
     List<String> buildCommand(ChaincodePackage source, DockerSettings.Images images) throws IOException {
-        return shell(
-                switch (this) {
-                    case GOLANG ->
-                        GO_BUILD.formatted(
-                                quoted(source.path().isEmpty() ? "." : source.path()),
-                                images.dynamicLink() ? "" : STATIC);
-                    case NODE -> NODE_BUILD;
-                    case JAVA -> "./build.sh";
-                });
+        return switch (this) {
+            case GOLANG ->
+                shell(
+                        GO_BUILD.formatted(images.dynamicLink() ? "" : STATIC),
+                        source.path().isEmpty() ? "." : source.path());
+            case NODE -> shell(NODE_BUILD);
+            case JAVA -> shell("./build.sh");
+        };
     }
 
     /** Go's own default applies to a variable that the peer does not have. */
@@ -127,7 +125,7 @@ enum Platform {
     List<String> startCommand(String peerAddress) {
         return switch (this) {
             case GOLANG -> List.of("chaincode", "-peer.address=" + peerAddress);
-            case NODE -> shell(NODE_START.formatted(quoted(peerAddress)));
+            case NODE -> shell(NODE_START, peerAddress);
             case JAVA -> List.of("/root/chaincode-java/start", "--peerAddress", peerAddress);
         };
     }
@@ -136,8 +134,8 @@ enum Platform {
         return List.of("/bin/sh", "-c", script);
     }
 
-    /** One word for the shell, whatever the text has in it. */
-    private static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
+    /** The script gets the argument as {@code $1}, so the shell never reads it as a command. */
+    private static List<String> shell(String script, String argument) {
+        return List.of("/bin/sh", "-c", script, "sh", argument);
     }
 }

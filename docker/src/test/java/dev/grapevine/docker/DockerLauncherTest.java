@@ -141,7 +141,7 @@ class DockerLauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"golang", "node", "java"})
-    void everyCallOfABuildALaunchAndAStopIsAGoPeersButForCleaningUpAndReadingTheOutput(String type) throws IOException {
+    void everyCallIsAGoPeersButForCleaningUpReadingTheOutputAndTheArgumentsOfScripts(String type) throws IOException {
         Launches peer = peer();
         PackageId id = host.install(peer, source(type, "d" + type));
         CompletableFuture<ChaincodeStream> stream = peer.open(id);
@@ -155,6 +155,10 @@ class DockerLauncherTest {
                 "POST /v1.47/containers/lab-peer2.org1-d" + type + "-HASH/attach logs=1 stderr=1 stdout=1 stream=1\n";
         assertThat(String.join("\n", Transcript.of(engine.calls)) + "\n")
                 .isEqualTo(goPeer.replace("DELETE /v1.47/containers/BUILD", "DELETE /v1.47/containers/BUILD force=1")
+                        .replace(
+                                "SCRIPT\n  Image: hyperledger/fabric-ccenv",
+                                "SCRIPT\n  Cmd: sh\n  Cmd: shop\n  Image: hyperledger/fabric-ccenv")
+                        .replace("SCRIPT\n  Env:", "SCRIPT\n  Cmd: sh\n  Cmd: ADDRESS\n  Env:")
                         .replace("/build networkmode=host rm=0", "/build forcerm=1 networkmode=host rm=1")
                         .replace("PUT /v1.47/containers/lab-", attach + "PUT /v1.47/containers/lab-"));
     }
