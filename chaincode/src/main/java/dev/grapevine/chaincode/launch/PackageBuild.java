@@ -14,6 +14,9 @@ final class PackageBuild {
     /** A failure stands for so many times as long as its build took, so that proposals cannot keep a failing compiler busy. */
     private static final int HOLD = 10;
 
+    /** A build that has hung or timed out took long without costing anything. */
+    private static final Duration LONGEST_HOLD = Duration.ofMinutes(2);
+
     private final PackageId id;
     private final LaunchContext context;
     private final Runnable changed;
@@ -56,7 +59,7 @@ final class PackageBuild {
                             long now = context.loop().nanoTime();
                             finished = build;
                             failed = failure != null;
-                            heldUntil = now + HOLD * (now - begun);
+                            heldUntil = now + Math.min(HOLD * (now - begun), LONGEST_HOLD.toNanos());
                             if (failure == null) {
                                 next.complete(build);
                             } else {

@@ -264,6 +264,11 @@ class LaunchesTest {
         time.runFor(Duration.ofSeconds(11));
         assertThat(builds).hasSize(2);
 
+        time.runFor(Duration.ofHours(1));
+        failBuild("it has hung");
+        time.runFor(Duration.ofSeconds(125));
+        assertThat(builds).as("after two minutes at most").hasSize(3);
+
         failBuild("it still does not compile");
         buildsAtOnce = true;
         assertThat(install(SHOP)).isCompleted();
