@@ -21,7 +21,7 @@ final class Broadcast {
     /** Fabric's words of a BFT node that has the transaction from another ordering node already. */
     private static final String KNOWN = "failed to submit request: request already exists";
 
-    /** Fabric's words of a BFT node that has the transaction in a block already. */
+    /** Fabric's words of a BFT node that has removed the transaction from its pool. */
     private static final String PROCESSED = "failed to submit request: request already processed";
 
     private static final Status GONE = Status.CANCELLED.withDescription("the client has disconnected");
@@ -37,8 +37,8 @@ final class Broadcast {
         TAKEN,
         /** It had the transaction already, and has yet to order it. */
         PENDING,
-        /** It has ordered the transaction already. */
-        ORDERED,
+        /** It has ordered the transaction already, or has dropped it after a timeout or a configuration change. */
+        PROCESSED,
         /** It blames the transaction, so other nodes will refuse it, too. */
         REFUSED,
         FAILED
@@ -76,6 +76,11 @@ final class Broadcast {
                 .thenCompose(outcome -> outcome.accepted()
                         ? CompletableFuture.completedFuture(outcome)
                         : CompletableFuture.supplyAsync(() -> outcome, handover.inCall));
+    }
+
+    /** How long one ordering node is waited for. */
+    Duration patience() {
+        return patience;
     }
 
     /** Begins to connect to an ordering node, unless there is a connection. */
@@ -166,7 +171,7 @@ final class Broadcast {
         int status = response.getStatusValue();
         return switch (response.getInfo()) {
             case KNOWN -> Result.PENDING;
-            case PROCESSED -> Result.ORDERED;
+            case PROCESSED -> Result.PROCESSED;
             default -> status >= CLIENT_ERRORS && status < SERVER_ERRORS ? Result.REFUSED : Result.FAILED;
         };
     }

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
@@ -14,12 +16,14 @@ import org.hyperledger.fabric.protos.gateway.SubmitResponse;
 record Ordering(Broadcast broadcast, RecentFailures failures) {
     private static final SubmitResponse ACCEPTED = SubmitResponse.getDefaultInstance();
 
-    CompletableFuture<SubmitResponse> order(OrderingService service, Envelope transaction) {
+    /** @param commit begins to watch this peer's ledger for the transaction */
+    CompletableFuture<SubmitResponse> order(
+            OrderingService service, Envelope transaction, Supplier<CompletableFuture<?>> commit) {
         if (service.nodes().isEmpty()) {
             throw GatewayErrors.of(Code.UNAVAILABLE, "no orderer nodes available");
         }
         if (service.needsQuorum()) {
-            return new Quorum(service).ask(transaction);
+            return new Quorum(service, commit).ask(transaction);
         }
         List<RemoteNode> nodes = new ArrayList<>(service.nodes());
         Collections.shuffle(nodes);
@@ -28,9 +32,7 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
 
     /** Connects to a BFT service ahead of a transaction, so that its copies reach all nodes at about the same time. */
     void prepare(OrderingService service) {
-        if (service.needsQuorum()) {
-            service.nodes().forEach(broadcast::connect);
-        }
+        service.nodes().forEach(broadcast::connect);
     }
 
     /** Asks one node, and the next one if that cannot take it. */
@@ -53,19 +55,23 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
 
     /**
      * The answers of all nodes, until there are enough of one kind. The leader may order a transaction before our copies have reached the
-     * other nodes, which then refuse them as processed. Such a node counts for the quorum if the transaction was new to another node; if it
-     * was new to none, the client has submitted it twice and gets Fabric's error.
+     * other nodes, which then refuse them as processed. They say the same of a transaction that they have dropped, so a quorum that needs
+     * such refusals holds only once our ledger has the transaction. If it was new to no node, the client has submitted it twice and gets
+     * Fabric's error.
      */
     private final class Quorum {
         private final OrderingService service;
+        private final Supplier<CompletableFuture<?>> commit;
         private final CompletableFuture<SubmitResponse> answer = new CompletableFuture<>();
         private final List<ErrorDetail> details = new ArrayList<>();
         private int accepted;
-        private int ordered;
+        private int processed;
         private boolean wasNew;
+        private boolean awaitsCommit;
 
-        Quorum(OrderingService service) {
+        Quorum(OrderingService service, Supplier<CompletableFuture<?>> commit) {
             this.service = service;
+            this.commit = commit;
         }
 
         CompletableFuture<SubmitResponse> ask(Envelope transaction) {
@@ -83,18 +89,42 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
             } else {
                 details.add(outcome.detail());
             }
-            ordered += outcome.result() == Broadcast.Result.ORDERED ? 1 : 0;
+            processed += outcome.result() == Broadcast.Result.PROCESSED ? 1 : 0;
             wasNew |= outcome.result() == Broadcast.Result.TAKEN;
             int nodes = service.nodes().size();
-            if (accepted + (wasNew ? ordered : 0) >= service.quorum()) {
+            if (accepted >= service.quorum()) {
                 answer.complete(ACCEPTED);
-            } else if (details.size() - ordered > nodes - service.quorum() || accepted + details.size() == nodes) {
-                answer.completeExceptionally(GatewayErrors.of(
-                        Code.UNAVAILABLE,
-                        "insufficient number of orderers could successfully process transaction to satisfy quorum"
-                                + " requirement",
-                        details));
+            } else if (wasNew && accepted + processed >= service.quorum()) {
+                awaitCommit();
+            } else if (details.size() - processed > nodes - service.quorum() || accepted + details.size() == nodes) {
+                refuse();
             }
+        }
+
+        private void awaitCommit() {
+            if (awaitsCommit) {
+                return;
+            }
+            awaitsCommit = true;
+            CompletableFuture<?> committed = commit.get();
+            CompletableFuture<?> unused = committed
+                    .orTimeout(broadcast.patience().toNanos(), TimeUnit.NANOSECONDS)
+                    .whenComplete((status, failure) -> {
+                        if (failure == null) {
+                            answer.complete(ACCEPTED);
+                        } else {
+                            refuse();
+                        }
+                    });
+            unused = answer.whenComplete((response, failure) -> committed.cancel(false));
+        }
+
+        private synchronized void refuse() {
+            answer.completeExceptionally(GatewayErrors.of(
+                    Code.UNAVAILABLE,
+                    "insufficient number of orderers could successfully process transaction to satisfy quorum"
+                            + " requirement",
+                    details));
         }
     }
 }

@@ -29,11 +29,13 @@ record OrderingService(List<RemoteNode> nodes, boolean needsQuorum) {
         for (OrdererEndpoint endpoint : OrdererEndpoint.of(config)) {
             nodes.add(node(endpoint, overrides, organisations));
         }
-        return new OrderingService(
-                nodes.stream().distinct().toList(),
-                config.orderer()
-                        .filter(section -> section.consensusType().equals("BFT"))
-                        .isPresent());
+        return new OrderingService(nodes.stream().distinct().toList(), needsQuorum(config));
+    }
+
+    static boolean needsQuorum(ChannelConfig config) {
+        return config.orderer()
+                .filter(section -> section.consensusType().equals("BFT"))
+                .isPresent();
     }
 
     private static RemoteNode node(

@@ -1,7 +1,9 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
@@ -40,12 +42,20 @@ record Submissions(ServedChannels channels, Ordering ordering, List<AddressOverr
             throw GatewayErrors.of(
                     Code.ABORTED, "the transaction's creator may not write to the channel: " + refusal.detail());
         });
-        return ordering.order(OrderingService.of(channel.config(), overrides), transaction);
+        return ordering.order(
+                OrderingService.of(channel.config(), overrides),
+                transaction,
+                () -> channel.readable()
+                        .committed(
+                                TransactionParser.id(transaction.toByteString()).toStringUtf8()));
     }
 
     /** A transaction of this channel is being endorsed, and is likely to be submitted next. */
     void expect(ServedChannel channel) {
-        ordering.prepare(OrderingService.of(channel.config(), overrides));
+        ChannelConfig config = channel.config();
+        if (OrderingService.needsQuorum(config)) {
+            ordering.prepare(OrderingService.of(config, overrides));
+        }
     }
 
     /** The envelope as its creator has signed it. Ordering nodes look at it again; they are spared what strangers send. */

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
@@ -50,6 +51,9 @@ class OrderingTest {
     private final List<Envelope> received = new ArrayList<>();
     private final List<StreamObserver<BroadcastResponse>> streams = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> firstReceived = new CompletableFuture<>();
+
+    private final CompletableFuture<Boolean> watchesLedger = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> committed = new CompletableFuture<>();
 
     /** How the gateway has ended its first stream: true for good order. */
     private final CompletableFuture<Boolean> firstEnd = new CompletableFuture<>();
@@ -124,7 +128,10 @@ class OrderingTest {
     private CompletableFuture<SubmitResponse> order(boolean needsQuorum, RemoteNode... nodes) {
         RecentFailures failures = new RecentFailures();
         return new Ordering(new Broadcast(connections, failures, Duration.ofMinutes(1)), failures)
-                .order(new OrderingService(List.of(nodes), needsQuorum), TRANSACTION);
+                .order(new OrderingService(List.of(nodes), needsQuorum), TRANSACTION, () -> {
+                    watchesLedger.complete(true);
+                    return committed;
+                });
     }
 
     private static void assertFails(CompletableFuture<?> answer, Code code, String text, RemoteNode... named) {
@@ -201,7 +208,24 @@ class OrderingTest {
         RemoteNode late = orderer(Status.SERVICE_UNAVAILABLE, PROCESSED);
         RemoteNode later = orderer(Status.SERVICE_UNAVAILABLE, PROCESSED);
 
+        committed.complete(true);
+
         assertThat(order(true, late, later, stopped(), leader).join()).isEqualTo(SubmitResponse.getDefaultInstance());
+    }
+
+    /** The nodes that have dropped it call it processed, and the leader will not take it from a node that has been restarted since. */
+    @Test
+    void aTransactionThatWasDroppedAndIsSubmittedAgainHasNotSucceeded() throws Exception {
+        RemoteNode leader = orderer(Status.SERVICE_UNAVAILABLE, PROCESSED);
+        RemoteNode follower = orderer(Status.SERVICE_UNAVAILABLE, PROCESSED);
+        RemoteNode restarted = orderer(Status.SUCCESS, "");
+        RemoteNode frozen = orderer(Status.UNKNOWN, "");
+
+        CompletableFuture<SubmitResponse> answer = order(true, leader, follower, restarted, frozen);
+        CompletableFuture.anyOf(answer, watchesLedger).join();
+        committed.completeExceptionally(new TimeoutException());
+
+        assertFails(answer, Code.UNAVAILABLE, "quorum", leader, follower);
     }
 
     @Test
