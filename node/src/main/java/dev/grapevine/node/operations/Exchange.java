@@ -15,7 +15,6 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Executor;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +25,11 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
 
     private final Pages pages;
-    private final Executor threads;
+    private final PageThreads threads;
     private boolean asked;
 
     /** @param threads where answers are found, which may take seconds */
-    Exchange(Pages pages, Executor threads) {
+    Exchange(Pages pages, PageThreads threads) {
         this.pages = pages;
         this.threads = threads;
     }
@@ -44,7 +43,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         String method = request.method().name();
         String path = new QueryStringDecoder(request.uri()).path();
         byte[] body = ByteBufUtil.getBytes(request.content());
-        threads.execute(() -> {
+        threads.of(path).execute(() -> {
             if (client.channel().isActive()) {
                 send(client, reply(client, method, path, body));
             }

@@ -15,8 +15,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +26,6 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // nothing can go wrong at a connection's end that matters here
 public final class OperationsEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OperationsEndpoint.class);
-    private static final int THREADS = 4;
     private static final int CONNECTIONS = 64;
     /** For a client to ask and to take the answer. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -36,7 +33,7 @@ public final class OperationsEndpoint implements AutoCloseable {
     private static final int MAX_BODY = 64 << 10;
 
     private final NettyThreads network = NettyThreads.create(1);
-    private final ThreadPoolExecutor threads;
+    private final PageThreads threads;
     private final Pages pages;
     private final Optional<OperationsTls> tls;
     private final Channel server;
@@ -44,13 +41,7 @@ public final class OperationsEndpoint implements AutoCloseable {
     private OperationsEndpoint(InetSocketAddress address, Optional<OperationsTls> tls, Pages pages) throws IOException {
         this.pages = pages;
         this.tls = tls;
-        this.threads =
-                new ThreadPoolExecutor(THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "operations");
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        threads.allowCoreThreadTimeOut(true);
+        this.threads = new PageThreads(pages);
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess().withConnections(CONNECTIONS),
                 (from, why) -> LOG.debug("Closed an operations connection: client={} reason={}", from, why));
@@ -87,7 +78,7 @@ public final class OperationsEndpoint implements AutoCloseable {
     }
 
     private void welcome(Channel client) {
-        tls.ifPresent(secured -> client.pipeline().addLast(secured.handler(threads)));
+        tls.ifPresent(secured -> client.pipeline().addLast(secured.handler(threads.shared())));
         client.pipeline()
                 .addLast(new HttpServerCodec(), new HttpObjectAggregator(MAX_BODY, true), new Exchange(pages, threads));
         Runnable tooLate = client::close;
@@ -116,7 +107,7 @@ public final class OperationsEndpoint implements AutoCloseable {
     @Override
     public void close() {
         server.close().awaitUninterruptibly();
-        threads.shutdownNow();
+        threads.close();
         network.close();
     }
 }

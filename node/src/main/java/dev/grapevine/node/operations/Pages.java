@@ -62,6 +62,10 @@ public final class Pages {
         return this;
     }
 
+    boolean has(String path) {
+        return byPath.containsKey(path);
+    }
+
     /** Whether a path is only for clients that have shown a certificate, where there is TLS. */
     boolean isGuarded(String path) {
         Entry entry = byPath.get(path);

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -177,6 +179,31 @@ class OperationsEndpointTest {
 
         assertThat(ask("GET", "/healthz", "").statusCode()).isEqualTo(200);
         close(deaf);
+    }
+
+    @Test
+    void respondsToProbesWhileAnotherPageHangs() throws Exception {
+        CountDownLatch hanging = new CountDownLatch(4);
+        CompletableFuture<Reply> release = new CompletableFuture<>();
+        pages.add("/slow", (method, body) -> {
+            hanging.countDown();
+            return release.join();
+        });
+        List<Socket> waiting = connect(8);
+        try {
+            for (Socket socket : waiting) {
+                socket.getOutputStream()
+                        .write("GET /slow HTTP/1.1\r\nHost: node\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            }
+            assertThat(hanging.await(1, TimeUnit.MINUTES)).isTrue();
+
+            for (String path : List.of("/livez", "/healthz", "/metrics")) {
+                assertThat(ask("GET", path, "").statusCode()).isEqualTo(200);
+            }
+        } finally {
+            release.complete(Reply.empty(204));
+            close(waiting);
+        }
     }
 
     @Test
