@@ -48,7 +48,7 @@ record NodeChecks(NodeWatch watch, PoolWatch pools, FileDataStorage sharedData, 
 
     CompletableFuture<List<FailedCheck>> liveness() {
         List<FailedCheck> stuck = Stream.concat(
-                        loop(watch.sinceLastLook()).stream(), pools.stalledFor(POOL_DEAD).stream())
+                        loop(watch.sinceLastLook()).stream(), pools.deadlockedFor(POOL_DEAD).stream())
                 .toList();
         return stuck.isEmpty()
                 ? server.answers().thenApply(NodeChecks::server)

@@ -31,6 +31,8 @@ public final class NodeResources implements AutoCloseable {
 
     private final MemoryWatch memory;
     private final NettyThreads network;
+    private final PoolThreads ofWorkers;
+    private final PoolThreads ofServices;
     private final ThreadPoolExecutor workers;
     private final ServiceThreads services;
     private final ExecutorService control;
@@ -39,18 +41,15 @@ public final class NodeResources implements AutoCloseable {
     private NodeResources(MemoryWatch memory, NettyThreads network, int workerThreads) {
         this.memory = memory;
         this.network = network;
+        this.ofWorkers = new PoolThreads(daemons("grapevine-worker"));
+        this.ofServices = new PoolThreads(daemons("grapevine-service"));
         this.workers = new ThreadPoolExecutor(
-                workerThreads,
-                workerThreads,
-                IDLE.toSeconds(),
-                TimeUnit.SECONDS,
-                new WorkerQueue(),
-                daemons("grapevine-worker"));
+                workerThreads, workerThreads, IDLE.toSeconds(), TimeUnit.SECONDS, new WorkerQueue(), ofWorkers);
         workers.allowCoreThreadTimeOut(true);
         this.services = new ServiceThreads(
                 new ServiceThreads.Limits(Runtime.getRuntime().availableProcessors(), BRIEF_TASK, MAX_SERVICE_THREADS),
                 IDLE,
-                daemons("grapevine-service"));
+                ofServices);
         this.control = Executors.newCachedThreadPool(daemons("grapevine-control"));
     }
 
@@ -119,11 +118,12 @@ public final class NodeResources implements AutoCloseable {
     /** How far the bounded pools have come. */
     List<PoolWatch.Load> loads() {
         return List.of(
-                services.load(),
+                services.load(ofServices.isAnyAtWork()),
                 new PoolWatch.Load(
                         "worker",
                         workers.getCompletedTaskCount(),
-                        !workers.getQueue().isEmpty()));
+                        !workers.getQueue().isEmpty(),
+                        ofWorkers.isAnyAtWork()));
     }
 
     /** Where a server's calls are served. */

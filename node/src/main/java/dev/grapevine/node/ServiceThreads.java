@@ -84,8 +84,8 @@ final class ServiceThreads extends AbstractExecutorService {
         return running + waiting.size() < limits.all();
     }
 
-    synchronized PoolWatch.Load load() {
-        return new PoolWatch.Load("service", finished, !waiting.isEmpty() || !hasRoom());
+    synchronized PoolWatch.Load load(boolean isAtWork) {
+        return new PoolWatch.Load("service", finished, !waiting.isEmpty() || !hasRoom(), isAtWork);
     }
 
     private synchronized @Nullable Turn admit(Runnable task) {

@@ -1,5 +1,6 @@
 package dev.grapevine.node;
 
+import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.node.health.NodeWatch;
@@ -8,19 +9,34 @@ import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.storage.FileDataStorage;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.VirtualTime;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("system")
 class NodeChecksTest {
+    private final VirtualTime time = new VirtualTime(1);
+    private final VirtualTime.Node loop = time.newNode();
+
+    @AutoClose
+    private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+
+    NodeChecksTest() throws IOException {}
+
     @Test
     void aLoopWithoutATurnForSomeSecondsIsStuck() {
         assertThat(NodeChecks.loop(Duration.ofSeconds(14))).isEmpty();
@@ -32,36 +48,73 @@ class NodeChecksTest {
     @Test
     @Timeout(60)
     void parkedPoolsFailTheHealthCheckAndLaterTheLivenessCheck() {
-        VirtualTime time = new VirtualTime(1);
-        VirtualTime.Node loop = time.newNode();
         CompletableFuture<Void> release = new CompletableFuture<>();
         try (NodeResources resources = NodeResources.create(1, 1)) {
             for (int task = 0; task < 100; task++) {
                 resources.services().execute(release::join);
                 resources.workers().execute(release::join);
             }
-            NodeWatch watch = new NodeWatch(loop, Meters.NONE);
-            watch.start();
-            PoolWatch pools = new PoolWatch(loop, resources::loads);
-            pools.sample();
-            InetSocketAddress neverCalled = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-            NodeChecks checks = new NodeChecks(
-                    watch,
-                    pools,
-                    new FileDataStorage(Path.of("unused")),
-                    new LoopCalls(loop),
-                    new ServerProbe(neverCalled, resources.network(), Optional.empty(), Duration.ZERO));
+            NodeChecks checks = checks(resources);
 
             time.runFor(Duration.ofSeconds(10));
-            CompletableFuture<List<FailedCheck>> health = checks.health(Optional.empty(), List::of);
-            time.runFor(Duration.ofSeconds(50));
+            assertThat(health(checks)).containsExactlyInAnyOrder("service threads", "worker threads");
 
-            assertThat(List.of(health.join(), checks.liveness().join()))
-                    .allSatisfy(failures -> assertThat(failures)
-                            .extracting(FailedCheck::component)
-                            .containsExactlyInAnyOrder("service threads", "worker threads"));
+            eventually(() -> {
+                time.runFor(Duration.ofMinutes(1));
+                assertThat(liveness(checks)).containsExactlyInAnyOrder("service threads", "worker threads");
+            });
         } finally {
             release.complete(null);
         }
+    }
+
+    /** To Java, a thread that waits for input is at work, like one that computes or reads from a slow disk. */
+    @Test
+    @Timeout(60)
+    void aPoolThatIsAtWorkOnLongTasksIsUnhealthyButNeedsNoRestart() throws Exception {
+        Pipe input = Pipe.open();
+        CountDownLatch begun = new CountDownLatch(1);
+        try (NodeResources resources = NodeResources.create(1, 1)) {
+            for (int task = 0; task < 2; task++) {
+                Future<Integer> unused = resources.workers().submit(() -> {
+                    begun.countDown();
+                    return input.source().read(ByteBuffer.allocate(1));
+                });
+            }
+            begun.await();
+            NodeChecks checks = checks(resources);
+
+            time.runFor(Duration.ofMinutes(10));
+
+            assertThat(health(checks)).containsExactly("worker threads");
+            assertThat(liveness(checks)).doesNotContain("worker threads");
+        } finally {
+            input.sink().close();
+            input.source().close();
+        }
+    }
+
+    private NodeChecks checks(NodeResources resources) {
+        NodeWatch watch = new NodeWatch(loop, Meters.NONE);
+        watch.start();
+        PoolWatch pools = new PoolWatch(loop, resources::loads);
+        pools.sample();
+        InetSocketAddress address = new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
+        return new NodeChecks(
+                watch,
+                pools,
+                new FileDataStorage(Path.of("unused")),
+                new LoopCalls(loop),
+                new ServerProbe(address, resources.network(), Optional.empty(), Duration.ZERO));
+    }
+
+    private List<String> health(NodeChecks checks) {
+        CompletableFuture<List<FailedCheck>> health = checks.health(Optional.empty(), List::of);
+        time.runFor(Duration.ofSeconds(1));
+        return health.join().stream().map(FailedCheck::component).toList();
+    }
+
+    private static List<String> liveness(NodeChecks checks) {
+        return checks.liveness().join().stream().map(FailedCheck::component).toList();
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** Notices a thread pool that has a backlog and finishes no task. A pool that is merely slow is healthy. Safe from any thread. */
 public final class PoolWatch {
@@ -18,14 +19,22 @@ public final class PoolWatch {
      *
      * @param finished the number of tasks that have ended so far
      * @param hasBacklog whether a task waits for a thread, or the next one would
+     * @param isAtWork whether any of its threads computes or waits for the disk
      */
-    public record Load(String pool, long finished, boolean hasBacklog) {}
+    public record Load(String pool, long finished, boolean hasBacklog, boolean isAtWork) {}
 
-    private record Unchanged(Load load, long sinceNanos) {}
+    /** Since when a pool has made no progress, and since when none of its threads has been at work either. */
+    private record Stall(Load load, long sinceNanos, long parkedSinceNanos) {
+        Stall followedBy(Stall now) {
+            return load.finished() != now.load.finished() || !load.hasBacklog()
+                    ? now
+                    : new Stall(now.load, sinceNanos, now.load.isAtWork() ? now.parkedSinceNanos : parkedSinceNanos);
+        }
+    }
 
     private final Scheduler clock;
     private final Supplier<List<Load>> pools;
-    private final Map<String, Unchanged> seen = new HashMap<>();
+    private final Map<String, Stall> seen = new HashMap<>();
 
     public PoolWatch(Scheduler clock, Supplier<List<Load>> pools) {
         this.clock = clock;
@@ -34,27 +43,37 @@ public final class PoolWatch {
 
     /** Notes which pools have made progress since the last call. */
     public synchronized void sample() {
+        long now = clock.nanoTime();
         for (Load load : pools.get()) {
-            seen.merge(
-                    load.pool(),
-                    new Unchanged(load, clock.nanoTime()),
-                    (last, now) -> last.load().equals(load) ? last : now);
+            seen.merge(load.pool(), new Stall(load, now, now), Stall::followedBy);
         }
     }
 
     /** The pools that have had a backlog and no progress for at least so long. */
-    public synchronized List<FailedCheck> stalledFor(Duration limit) {
+    public List<FailedCheck> stalledFor(Duration limit) {
+        return failures(limit, Stall::sinceNanos);
+    }
+
+    /** The stalled pools whose threads have all waited for a lock or another thread. Long queries and a slow disk do not count. */
+    public List<FailedCheck> deadlockedFor(Duration limit) {
+        return failures(limit, Stall::parkedSinceNanos);
+    }
+
+    private synchronized List<FailedCheck> failures(Duration limit, ToLongFunction<Stall> since) {
         sample();
         long now = clock.nanoTime();
         return seen.values().stream()
-                .filter(pool -> pool.load().hasBacklog() && now - pool.sinceNanos() >= limit.toNanos())
-                .map(
-                        pool -> new FailedCheck(
-                                pool.load().pool() + " threads",
-                                "have finished no task for "
-                                        + Duration.ofNanos(now - pool.sinceNanos())
-                                                .toSeconds() + " seconds",
-                                "Check whether the disk responds. If it does, take a thread dump with jstack, restart this peer and report the bug."))
+                .filter(pool -> pool.load().hasBacklog() && now - since.applyAsLong(pool) >= limit.toNanos())
+                .map(pool -> failure(pool.load(), Duration.ofNanos(now - pool.sinceNanos())))
                 .toList();
+    }
+
+    private static FailedCheck failure(Load load, Duration stalled) {
+        return new FailedCheck(
+                load.pool() + " threads",
+                "have finished no task for " + stalled.toSeconds() + " seconds",
+                load.isAtWork()
+                        ? "Check whether the disk responds, and whether long queries use up the CPU."
+                        : "Take a thread dump with jstack, restart this peer and report the bug.");
     }
 }

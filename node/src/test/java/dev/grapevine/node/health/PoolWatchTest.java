@@ -12,12 +12,12 @@ class PoolWatchTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final VirtualTime time = new VirtualTime(1);
-    private PoolWatch.Load load = new PoolWatch.Load("service", 0, false);
+    private PoolWatch.Load load = new PoolWatch.Load("service", 0, false, false);
     private final PoolWatch watch = new PoolWatch(time.newNode(), () -> List.of(load));
 
     private List<FailedCheck> after(int seconds, long finished, boolean hasBacklog) {
         time.runFor(Duration.ofSeconds(seconds));
-        load = new PoolWatch.Load("service", finished, hasBacklog);
+        load = new PoolWatch.Load("service", finished, hasBacklog, false);
         return watch.stalledFor(LIMIT);
     }
 
@@ -29,6 +29,20 @@ class PoolWatchTest {
                 .extracting(failure -> failure.component() + " " + failure.reason())
                 .containsExactly("service threads have finished no task for 10 seconds");
         assertThat(after(1, 8, true)).isEmpty();
+    }
+
+    @Test
+    void aStalledPoolIsDeadlockedOnlyWhileNoneOfItsThreadsIsSeenAtWork() {
+        after(0, 7, true);
+        time.runFor(Duration.ofSeconds(5));
+        load = new PoolWatch.Load("service", 7, true, true);
+        watch.sample();
+
+        assertThat(after(5, 7, true)).hasSize(1);
+        assertThat(watch.deadlockedFor(LIMIT)).isEmpty();
+
+        after(10, 7, true);
+        assertThat(watch.deadlockedFor(LIMIT)).hasSize(1);
     }
 
     @Test
