@@ -5,14 +5,21 @@ import static dev.grapevine.peer.TestNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
 import dev.grapevine.ledger.compose.DefinedChaincode;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.node.TestOrganisation;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyChanges;
 import dev.grapevine.proto.state.KeyState;
@@ -23,7 +30,9 @@ import dev.grapevine.services.endorser.EndorserService;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +40,7 @@ import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.discovery.AuthInfo;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQuery;
 import org.hyperledger.fabric.protos.discovery.DiscoveryGrpc;
@@ -41,15 +51,23 @@ import org.hyperledger.fabric.protos.discovery.QueryResult;
 import org.hyperledger.fabric.protos.discovery.Request;
 import org.hyperledger.fabric.protos.discovery.SignedRequest;
 import org.hyperledger.fabric.protos.gateway.CommitStatusRequest;
+import org.hyperledger.fabric.protos.gateway.EndorseRequest;
 import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.gateway.SignedCommitStatusRequest;
 import org.hyperledger.fabric.protos.gateway.SubmitRequest;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
+import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
+import org.hyperledger.fabric.protos.msp.FabricNodeOUs;
+import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
 import org.hyperledger.fabric.protos.peer.ChaincodeCall;
+import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
+import org.hyperledger.fabric.protos.peer.Endorsement;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
+import org.hyperledger.fabric.protos.peer.Transaction;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,6 +147,87 @@ class ValidatingPeerTest {
                     .singleElement()
                     .matches(found -> found.getIdentity().equals(endorser.serialized()))
                     .matches(found -> !found.getMembershipInfo().hasSecretEnvelope(), "is for everybody's eyes");
+        }
+    }
+
+    @Test
+    void aPeerWhoseCaIsAddedAfterTheGenesisBlockListsItselfAndEndorsesForItsGateway() throws Exception {
+        try (TestNetwork network = new TestNetwork(folder)) {
+            TestOrganisation newCa = TestOrganisation.peers("Org1", 1, Files.createDirectory(folder.resolve("new")));
+            MemberMaterial node = newCa.material().nodes().get(0);
+            SigningIdentity self = newCa.identity(node);
+            Envelope definition = new DefinedChaincode(
+                            CHANNEL, "assets", network.org1.identity(network.user()), List.of(self))
+                    .definition();
+            String address = TestNetwork.freeAddress();
+            Path tls =
+                    network.org1.folder(network.org1.material().nodes().get(0)).resolve("tls");
+            GossipPeer peer =
+                    network.start(network.options(newCa, node, address).withTls(tls));
+
+            peer.join(network.genesis).join().value();
+            // Any configuration block before the one with the new CA does this.
+            peer.revalidateIdentities().join();
+            addCa(network, newCa);
+            network.submit(definition);
+            assertThat(code(peer.ledger(CHANNEL), definition)).isEqualTo(TxValidationCode.VALID);
+            peer.updateChaincodes(
+                            CHANNEL,
+                            List.of(Chaincode.newBuilder()
+                                    .setName("assets")
+                                    .setVersion("1")
+                                    .build()))
+                    .join();
+
+            assertThat(endorsers(network, address, "assets"))
+                    .extracting(Peer::getIdentity)
+                    .containsExactly(self.serialized());
+            assertThat(endorseThroughGateway(network, address).getEndorsementsList())
+                    .extracting(Endorsement::getEndorser)
+                    .containsExactly(self.serialized());
+        }
+    }
+
+    /** Has Org1 trust a second CA, and accept peers from either. */
+    private static void addCa(TestNetwork network, TestOrganisation added) {
+        ChannelProfile.Organisation now = network.org1.asPeers();
+        FabricMSPConfig.Builder msp =
+                now.msp().toBuilder().addAllRootCerts(added.asPeers().msp().getRootCertsList());
+        FabricNodeOUs.Builder roles = msp.getFabricNodeOusBuilder();
+        roles.getPeerOuIdentifierBuilder().clearCertificate();
+        network.submit(
+                ChannelConfig.ofBlock(network.genesis, SignatureProvider.fastest())
+                        .value(),
+                new ChannelProfile.Organisation(now.name(), msp.build(), now.anchorPeers(), now.ordererEndpoints()));
+    }
+
+    /** Has the gateway endorse a call of the lifecycle, which every peer runs. */
+    private static ChaincodeEndorsedAction endorseThroughGateway(TestNetwork network, String address)
+            throws IOException {
+        SigningIdentity user = network.org1.identity(network.user());
+        TestProposal proposal = new TestProposal(
+                "", "_lifecycle", List.of(ByteString.copyFromUtf8("QueryChaincodeDefinitions"), ByteString.EMPTY));
+        proposal.signature.setCreator(user.serialized());
+        proposal.channel
+                .setChannelId(CHANNEL.name())
+                .setTxId(Hex.of(Sha256.of(proposal.signature.getNonce(), user.serialized())))
+                .setTimestamp(Timestamp.newBuilder().setSeconds(Instant.now().getEpochSecond()));
+        ByteString bytes = proposal.signed().getProposalBytes();
+        ManagedChannel connection = network.connect(address);
+        try {
+            Envelope prepared = GatewayGrpc.newBlockingStub(connection)
+                    .endorse(EndorseRequest.newBuilder()
+                            .setProposedTransaction(SignedProposal.newBuilder()
+                                    .setProposalBytes(bytes)
+                                    .setSignature(user.sign(bytes)))
+                            .build())
+                    .getPreparedTransaction();
+            Transaction transaction = Transaction.parseFrom(
+                    Payload.parseFrom(prepared.getPayload()).getData());
+            return ChaincodeActionPayload.parseFrom(transaction.getActions(0).getPayload())
+                    .getAction();
+        } finally {
+            connection.shutdownNow();
         }
     }
 
