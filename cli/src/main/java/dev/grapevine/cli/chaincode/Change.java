@@ -1,6 +1,9 @@
 package dev.grapevine.cli.chaincode;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Sha256;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +16,12 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
 /** A setting that {@code deploy} changes. */
 record Change(String setting, String from, String to) {
     private static final String NONE = "none";
+    private static final int FINGERPRINT_DIGITS = 8;
+
+    /** Returns what stands for the contents of a file as the value of a setting. */
+    static String fingerprint(ByteString contents) {
+        return "file with SHA-256 " + Hex.of(Sha256.of(contents)).substring(0, FINGERPRINT_DIGITS);
+    }
 
     static List<Change> between(Map<String, String> before, Map<String, String> after) {
         return Stream.concat(after.keySet().stream(), before.keySet().stream())

@@ -14,6 +14,8 @@ import dev.grapevine.cli.client.LifecycleClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -115,11 +117,15 @@ final class DeployCommand implements Runnable {
             connection = connection.withAddress(LocalChaincode.freeAddress(node.address()));
         }
         String label = definition.name() + "_" + deployment.wanted().getVersion();
-        ByteString file = ServicePackage.of(label, connection.json(), indexes.read(installed));
+        SortedMap<String, ByteString> approvedIndexes =
+                installed.map(old -> IndexFiles.in(old, this::warn)).orElseGet(TreeMap::new);
+        SortedMap<String, ByteString> wantedIndexes = indexes.applyTo(approvedIndexes);
+        ByteString file = ServicePackage.of(label, connection.json(), wantedIndexes);
         String id = PackageId.of(label, file).text();
         boolean isNew = !approved.equals(Optional.of(id));
         if (approved.isPresent() && isNew) {
             changes.addAll(Change.between(before.settings(), connection.settings()));
+            changes.addAll(Change.between(IndexFiles.settings(approvedIndexes), IndexFiles.settings(wantedIndexes)));
         }
         return new Packed(id, file, connection, isNew);
     }

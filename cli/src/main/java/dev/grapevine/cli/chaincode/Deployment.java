@@ -90,7 +90,7 @@ final class Deployment {
         List<String> warnings = new ArrayList<>(unknownOrganisations());
         if (isPackageUnknown(packageId)) {
             warnings.add(
-                    "this peer does not have the package that your organisation has approved, so its TLS settings are not kept");
+                    "this peer does not have the package that your organisation has approved, so its TLS settings and indexes are not kept");
         }
         String approval = "your organisation's approval of sequence " + (committed.getSequence() + 1);
         pending.filter(next -> committed.getSequence() > 0).ifPresent(next -> {

@@ -5,13 +5,15 @@ import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.PackageIndexes;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.ledger.simulator.EndorsementException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -29,18 +31,30 @@ final class IndexFiles {
         return directory != null;
     }
 
-    /** The given definitions, or else those of the approved package. Fabric would skip an invalid definition; it is refused here. */
-    SortedMap<String, ByteString> read(Optional<ByteString> approvedPackage) {
+    /** The definitions in a package; none if it cannot be read, so that a broken package can be replaced. */
+    static SortedMap<String, ByteString> in(ByteString packageFile, Consumer<String> warnings) {
         try {
-            if (directory != null) {
-                return checked(directory, below(directory));
-            }
-            return approvedPackage.isEmpty()
-                    ? new TreeMap<>()
-                    : ChaincodePackage.read(approvedPackage.get()).databaseFiles();
+            return ChaincodePackage.read(packageFile).databaseFiles();
+        } catch (IOException | EndorsementException e) {
+            warnings.accept("the indexes of the approved package cannot be read: " + e.getMessage());
+            return new TreeMap<>();
+        }
+    }
+
+    /** The given definitions, or else the approved ones. Fabric would skip an invalid definition; it is refused here. */
+    SortedMap<String, ByteString> applyTo(SortedMap<String, ByteString> approved) {
+        try {
+            return directory == null ? approved : checked(directory, below(directory));
         } catch (IOException e) {
             throw new CommandFailure("the index definitions cannot be read", e);
         }
+    }
+
+    /** Returns the definitions as {@code deploy} reports their changes. */
+    static Map<String, String> settings(SortedMap<String, ByteString> files) {
+        Map<String, String> settings = new TreeMap<>();
+        files.forEach((path, content) -> settings.put("index " + path, Change.fingerprint(content)));
+        return settings;
     }
 
     private static SortedMap<String, ByteString> below(Path metaInf) throws IOException {

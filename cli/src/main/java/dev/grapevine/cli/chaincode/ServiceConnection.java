@@ -6,8 +6,6 @@ import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.cli.Json;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
@@ -22,7 +20,6 @@ record ServiceConnection(
     static final ServiceConnection NONE = new ServiceConnection("", "10s", "", "", "", "");
 
     private static final String FILE = "connection.json";
-    private static final int FINGERPRINT_DIGITS = 8;
 
     /** Reads the connection in a package; {@link #NONE} if it has none or cannot be read, so that a broken package can be replaced. */
     static ServiceConnection in(ByteString packageFile, Consumer<String> warnings) {
@@ -49,9 +46,10 @@ record ServiceConnection(
                 tls ? json.field("domain").string() : "");
     }
 
-    /** Packages of earlier releases may have the value in quotes. */
+    /** Packages of earlier releases may have the value in quotes, or a template, which must not switch TLS off. */
     private static boolean isOn(GoJson flag) throws JsonException {
-        return Boolean.parseBoolean(String.valueOf(flag.any()));
+        String text = String.valueOf(flag.any());
+        return Boolean.parseBoolean(text) || text.contains("{{");
     }
 
     ServiceConnection withAddress(String other) {
@@ -93,10 +91,7 @@ record ServiceConnection(
     }
 
     private static String fingerprint(String pem) {
-        return pem.isEmpty()
-                ? ""
-                : "file with SHA-256 "
-                        + Hex.of(Sha256.of(ByteString.copyFromUtf8(pem))).substring(0, FINGERPRINT_DIGITS);
+        return pem.isEmpty() ? "" : Change.fingerprint(ByteString.copyFromUtf8(pem));
     }
 
     /** Leaves out the key. */

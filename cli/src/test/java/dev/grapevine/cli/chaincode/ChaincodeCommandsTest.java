@@ -104,6 +104,29 @@ class ChaincodeCommandsTest {
     }
 
     @Test
+    void deployNamesTheIndexesThatItAddsOrDrops() throws IOException {
+        Path metaInf = directory.resolve("META-INF");
+        Path indexes = Files.createDirectories(metaInf.resolve("statedb/couchdb/indexes"));
+        Path owner = Files.writeString(indexes.resolve("owner.json"), "{\"index\": {\"fields\": [\"owner\"]}}");
+        int port = Ports.free();
+        org1.deploy("indexed", port, "--indexes=" + metaInf);
+        Files.move(owner, indexes.resolve("holder.json"));
+
+        assertThat(changes(org1.deploy("indexed", port, "--indexes=" + metaInf)))
+                .satisfiesExactly(
+                        added -> assertThat(added).startsWith("index statedb/couchdb/indexes/holder.json file with"),
+                        dropped -> assertThat(dropped).isEqualTo("index statedb/couchdb/indexes/owner.json none"));
+    }
+
+    @Test
+    void aTemplateInPlaceOfTlsRequiredDoesNotSwitchTlsOff() {
+        ByteString file = ServicePackage.of(
+                "old", "{\"address\": \"shop:9999\", \"tls_required\": \"{{.tls}}\", \"root_cert\": \"{{.ca}}\"}");
+
+        assertThat(ServiceConnection.in(file, warning -> {}).roots()).isEqualTo("{{.ca}}");
+    }
+
+    @Test
     void aNewPolicyLeavesThePackageAloneAndAnUnknownMspGetsAWarning() {
         String installed =
                 succeed(shop("deploy", "--json")).json().path("package_id").asText();
