@@ -8,7 +8,7 @@ import java.time.Duration;
  *
  * @param maxMessageBytes of one frame in either direction ({@code peer.maxRecvMsgSize}, {@code peer.maxSendMsgSize}; 100 MiB)
  * @param clientKeepAlive idle time after which we ping a peer that we dialled ({@code peer.keepalive.client.interval},
- *     60 s; Fabric peers hang up on anything faster)
+ *     60 s; a peer disconnects clients that ping more often than its {@code minInterval})
  * @param clientKeepAliveTimeout for the answer ({@code peer.keepalive.client.timeout}, 20 s)
  * @param serverKeepAlive the same towards peers that dialled us ({@code peer.keepalive.interval}, 7200 s)
  * @param serverKeepAliveTimeout for the answer ({@code peer.keepalive.timeout}, 20 s)
@@ -34,10 +34,6 @@ public record TransportConfig(
         Check.positive("peer.keepalive.timeout", serverKeepAliveTimeout);
         Check.positive("peer.keepalive.minInterval", permittedKeepAlive);
         Check.positive("peer.connectiontimeout", connectionTimeout);
-        if (clientKeepAlive.compareTo(Duration.ofSeconds(60)) < 0) {
-            throw new IllegalArgumentException("peer.keepalive.client.interval is " + clientKeepAlive
-                    + "; it must be at least 60 s, because Fabric peers disconnect clients that ping more often");
-        }
     }
 
     /** Fabric's defaults. */

@@ -62,6 +62,7 @@ public record NodeConfiguration(
 
     /** Reads it as a part of a larger configuration; the settings have the faults afterwards. */
     public static NodeConfiguration of(Settings settings) {
+        requireKeyFiles(settings);
         String address = Addresses.advertised(settings);
         Optional<TlsConfiguration> tls = TlsConfiguration.ofPeer(settings);
         return new NodeConfiguration(
@@ -75,6 +76,14 @@ public record NodeConfiguration(
                 tls,
                 new MemberReader(settings).read(address),
                 OperationsSettings.read(settings));
+    }
+
+    /** An operator who asks for an HSM must not get a peer that signs with a key file. */
+    private static void requireKeyFiles(Settings settings) {
+        String provider = settings.text("peer.BCCSP.Default", "SW");
+        if (!provider.equalsIgnoreCase("SW")) {
+            settings.fault("peer.BCCSP.Default", provider, "it must be SW; keys in an HSM (PKCS11) are not supported");
+        }
     }
 
     private static String listenAddress(Settings settings) {

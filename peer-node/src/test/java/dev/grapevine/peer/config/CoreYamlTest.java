@@ -62,6 +62,25 @@ class CoreYamlTest {
     }
 
     @Test
+    void acceptsTheKeepaliveThatFabricOperatorSets() throws Exception {
+        environment.put("CORE_PEER_KEEPALIVE_CLIENT_INTERVAL", "30s");
+        environment.put("CORE_PEER_KEEPALIVE_MININTERVAL", "25s");
+
+        assertThat(read(SMALLEST).settings().comm().transport().clientKeepAlive())
+                .isEqualTo(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void refusesKeysInAnHsmWhetherTheFileOrAVariableAsksForThem() {
+        assertThatThrownBy(() -> read(SMALLEST + "  BCCSP: {Default: PKCS11, PKCS11: {Pin: secret}}"))
+                .hasMessageContaining("peer.BCCSP.Default is 'PKCS11'")
+                .hasMessageNotContaining("secret");
+
+        environment.put("CORE_PEER_BCCSP_DEFAULT", "PKCS11");
+        assertThatThrownBy(() -> read(SMALLEST)).hasMessageContaining("keys in an HSM (PKCS11) are not supported");
+    }
+
+    @Test
     void pullsNoPrivateDataWhereReconciliationIsOffAndNoThresholdIsGiven() throws Exception {
         environment.put("CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED", "false");
 
