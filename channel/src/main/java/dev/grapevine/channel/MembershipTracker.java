@@ -39,6 +39,7 @@ final class MembershipTracker {
         if (peers == looked) {
             return;
         }
+        List<NetworkMember> before = looked;
         looked = peers;
         Set<PkiId> now = peers.stream().map(NetworkMember::pkiId).collect(Collectors.toCollection(TreeSet::new));
         Set<PkiId> online = new TreeSet<>(now);
@@ -48,18 +49,22 @@ final class MembershipTracker {
         last = now;
         known.set(now.size());
         if (!online.isEmpty() || !offline.isEmpty()) {
+            // The words are Fabric's, because deployment tools wait for them.
             LOG.info(
-                    "Channel membership changed: peers={} channel={}{}{}",
+                    "Membership view has changed. {}{}peers={} channel={}",
+                    told("offline", offline, before),
+                    told("online", online, peers),
                     now.size(),
-                    channel,
-                    told("online", online),
-                    told("offline", offline));
+                    channel);
         }
     }
 
-    private static String told(String how, Set<PkiId> peers) {
-        return peers.isEmpty()
+    private static String told(String how, Set<PkiId> changed, List<NetworkMember> members) {
+        return changed.isEmpty()
                 ? ""
-                : peers.stream().map(PkiId::toString).collect(Collectors.joining(", ", "; " + how + ": ", ""));
+                : members.stream()
+                        .filter(member -> changed.contains(member.pkiId()))
+                        .map(member -> "[" + member.preferredEndpoint() + " " + member.pkiId() + "]")
+                        .collect(Collectors.joining(" ", "peers went " + how + ": [", "], "));
     }
 }

@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Connects to bootstrap and anchor peers, once for each endpoint at a time, and knows which endpoints these are. */
 final class Connector {
+    private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
     /** Endpoints being connected to at a time at most. */
     private static final int MAX_AT_A_TIME = 1_000;
 
@@ -51,7 +54,9 @@ final class Connector {
         giveUpWhatIsNoLandmark();
         MspId ownOrganisation = ports.self().mspId();
         for (AnchorPeer peer : usable) {
-            if (peer.organisation().equals(ownOrganisation)) {
+            if (isOurselves(peer.endpoint())) {
+                LOG.info("Anchor peer for channel {} with same endpoint, skipping connecting to myself", channel);
+            } else if (peer.organisation().equals(ownOrganisation)) {
                 connect(peer.endpoint(), ownOrganisation);
             } else if (own.member().hasExternalEndpoint()) {
                 connect(peer.endpoint(), null);

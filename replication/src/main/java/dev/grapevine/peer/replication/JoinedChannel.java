@@ -141,12 +141,32 @@ public final class JoinedChannel {
         blocks.onCommit(commits::tell);
         blocks.onLost(this::fetchAgain);
         state.onStranded(this::fetchAgain);
+        configuration.onApplied(JoinedChannel::logOrganisations);
         configuration.onApplied(settings -> gossip.configure(settings.joinMessage()));
         configuration.onApplied(settings -> peer.discovery().connectToAnchors(id, settings.anchors()));
         configuration.onApplied(settings -> gossip.configurationApplied());
         configuration.onApplied(settings -> blocks.configurationApplied());
         configuration.onApplied(settings -> deliver.configurationApplied());
         configuration.onApplied(configurations::tell);
+    }
+
+    /** The words are Fabric's, because deployment tools wait for them. */
+    private static void logOrganisations(ChannelSettings settings) {
+        log.info(
+                "Joining gossip network of channel {} with {} organizations",
+                settings.channel(),
+                settings.organisations().size());
+        settings.organisations().forEach((organisation, anchors) -> {
+            if (!anchors.isEmpty()) {
+                log.info(
+                        "Learning about the configured anchor peers of {} for channel {}: {}",
+                        organisation,
+                        settings.channel(),
+                        anchors.stream()
+                                .map(anchor -> "{" + anchor.host() + " " + anchor.port() + "}")
+                                .toList());
+            }
+        });
     }
 
     private void verified(BlockSource source, VerifiedBlock block) {
