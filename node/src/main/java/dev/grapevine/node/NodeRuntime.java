@@ -136,7 +136,7 @@ public final class NodeRuntime<P extends NodeParts> {
         // The port is taken at once; whoever calls has to wait until there is something to answer with.
         admission.hold();
         GossipServer server =
-                GossipServer.start(options.listenAddress(), resources, transport, admission, parts.services());
+                GossipServer.start(options.listenAddress(), resources, transport, admission, parts.services(), meters);
         life.atEnd(server::stop);
         parts.open();
         NodeWatch watch = new NodeWatch(loop, meters);

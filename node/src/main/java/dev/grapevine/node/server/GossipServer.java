@@ -4,6 +4,7 @@ import dev.grapevine.comm.grpc.Admission;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.Meters;
 import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.ServerInterceptor;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The one gRPC server of a node: gossip, and beside it the services for clients, if there are any. */
 public final class GossipServer {
@@ -37,7 +39,8 @@ public final class GossipServer {
             NodeResources resources,
             GrpcTransport transport,
             Admission admission,
-            List<ServerServiceDefinition> services)
+            List<ServerServiceDefinition> services,
+            Meters meters)
             throws IOException {
         InetSocketAddress address =
                 Endpoint.parseListening(listenAddress).value().toListen();
@@ -45,8 +48,10 @@ public final class GossipServer {
                 .bossEventLoopGroup(resources.network().group())
                 .workerEventLoopGroup(resources.network().group());
         transport.configure(builder, resources.callThreads(), admission);
-        builder.addService(transport.service());
-        builder.addServices(services);
+        List<ServerServiceDefinition> all =
+                Stream.concat(Stream.of(transport.service()), services.stream()).toList();
+        builder.addServices(all);
+        new ServerMetrics(all, meters).addTo(builder);
         try {
             return new GossipServer(builder.build().start());
         } catch (IOException e) {

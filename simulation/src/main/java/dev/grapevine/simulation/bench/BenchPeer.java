@@ -83,7 +83,8 @@ final class BenchPeer {
         calls.await(() -> node.shareData(new FileDataStorage(options.node().storage())));
         Admission admission =
                 new Admission(AdmissionLimits.ofProcess(), (from, why) -> loop.execute(() -> node.refused(from, why)));
-        this.server = GossipServer.start(options.node().listenAddress(), resources, transport, admission, List.of());
+        this.server = GossipServer.start(
+                options.node().listenAddress(), resources, transport, admission, List.of(), Meters.NONE);
         this.channel = calls.await(
                 () -> node.join(trust.open(Material.CHANNEL, genesis).value(), ledger));
         onCommit(block -> height = block.number() + 1);

@@ -1,0 +1,127 @@
+package dev.grapevine.node.server;
+
+import com.google.common.base.CaseFormat;
+import dev.grapevine.proto.Meters;
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerBuilder;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerStreamTracer;
+import io.grpc.ServerTransportFilter;
+import io.grpc.Status;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reports a server's calls and connections as Fabric's {@code grpc_*} metrics. Calls of unknown methods are not counted, as in Fabric. */
+final class ServerMetrics extends ServerStreamTracer.Factory {
+    private static final ServerStreamTracer UNCOUNTED = new ServerStreamTracer() {};
+    private static final double NANOS = 1e9;
+
+    private final Meters meters;
+    private final Map<String, MethodDescriptor<?, ?>> served = new HashMap<>();
+    /** A method gets its series at its first call. */
+    private final Map<String, Method> called = new ConcurrentHashMap<>();
+
+    ServerMetrics(List<ServerServiceDefinition> services, Meters meters) {
+        this.meters = meters;
+        services.forEach(service -> service.getServiceDescriptor()
+                .getMethods()
+                .forEach(method -> served.put(method.getFullMethodName(), method)));
+    }
+
+    void addTo(ServerBuilder<?> server) {
+        Meters.Counter opened = meters.counter("grpc_comm_conn_opened");
+        Meters.Counter closed = meters.counter("grpc_comm_conn_closed");
+        server.addStreamTracerFactory(this).addTransportFilter(new ServerTransportFilter() {
+            @Override
+            public Attributes transportReady(Attributes attributes) {
+                opened.increment();
+                return attributes;
+            }
+
+            @Override
+            public void transportTerminated(@Nullable Attributes attributes) {
+                // A connection that never became ready has no attributes.
+                if (attributes != null) {
+                    closed.increment();
+                }
+            }
+        });
+    }
+
+    @Override
+    public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
+        MethodDescriptor<?, ?> descriptor = served.get(fullMethodName);
+        return descriptor == null
+                ? UNCOUNTED
+                : called.computeIfAbsent(fullMethodName, name -> new Method(descriptor))
+                        .begin();
+    }
+
+    /** The name that Go's gRPC gives a status code. */
+    private static String label(Status.Code code) {
+        return switch (code) {
+            case OK -> "OK";
+            case CANCELLED -> "Canceled";
+            default -> CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, code.name());
+        };
+    }
+
+    private record Outcome(Meters.Counter count, Meters.Histogram duration) {}
+
+    /** The series of one method. */
+    private final class Method {
+        private final String prefix;
+        private final String service;
+        private final String name;
+        private final Meters.Counter calls;
+        private final Meters.Counter messagesIn;
+        private final Meters.Counter messagesOut;
+        private final Map<Status.Code, Outcome> outcomes = new ConcurrentHashMap<>();
+
+        Method(MethodDescriptor<?, ?> descriptor) {
+            boolean unary = descriptor.getType() == MethodDescriptor.MethodType.UNARY;
+            prefix = unary ? "grpc_server_unary_" : "grpc_server_stream_";
+            service = String.valueOf(descriptor.getServiceName()).replace('.', '_');
+            name = String.valueOf(descriptor.getBareMethodName());
+            Meters ofMessages = unary ? Meters.NONE : meters;
+            calls = meters.counter(prefix + "requests_received", "service", service, "method", name);
+            messagesIn = ofMessages.counter(prefix + "messages_received", "service", service, "method", name);
+            messagesOut = ofMessages.counter(prefix + "messages_sent", "service", service, "method", name);
+        }
+
+        ServerStreamTracer begin() {
+            calls.increment();
+            long start = System.nanoTime();
+            return new ServerStreamTracer() {
+                @Override
+                public void inboundMessage(int number) {
+                    messagesIn.increment();
+                }
+
+                @Override
+                public void outboundMessage(int number) {
+                    messagesOut.increment();
+                }
+
+                @Override
+                public void streamClosed(Status status) {
+                    Outcome outcome = outcomes.computeIfAbsent(status.getCode(), Method.this::outcome);
+                    outcome.duration().observe((System.nanoTime() - start) / NANOS);
+                    outcome.count().increment();
+                }
+            };
+        }
+
+        private Outcome outcome(Status.Code code) {
+            String[] labels = {"service", service, "method", name, "code", label(code)};
+            return new Outcome(
+                    meters.counter(prefix + "requests_completed", labels),
+                    meters.histogram(prefix + "request_duration", labels));
+        }
+    }
+}
