@@ -27,9 +27,6 @@ final class Lifecycle {
      */
     private static final Duration PREDECESSOR = Duration.ofSeconds(60);
 
-    /** Of the whole folder, a peer's ledgers included. The number grows with each table that they get. */
-    private static final FolderFormat FORMAT = new FolderFormat(5);
-
     private static final Logger log = LoggerFactory.getLogger(Lifecycle.class);
 
     private final Path folder;
@@ -65,7 +62,7 @@ final class Lifecycle {
     private FolderLock takeFolder() {
         try {
             PrivateFiles.createFolder(folder);
-            return FolderLock.take(folder, FORMAT, PREDECESSOR, () -> stopped);
+            return FolderLock.take(folder, FolderFormat.CURRENT, PREDECESSOR, () -> stopped);
         } catch (IOException e) {
             takeDown();
             throw new UncheckedIOException(Printable.reason(e), e);

@@ -6,6 +6,7 @@ import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover;
@@ -118,7 +119,11 @@ final class NodeChannels implements ChannelAdministration {
 
     private void openEach(Queue<ChannelId> left) {
         for (ChannelId next = left.poll(); next != null; next = left.poll()) {
-            open(next);
+            if (ledgers.marks().has(next, Mark.PAUSED)) {
+                log.info("Skipping a paused channel: channel={}", next);
+            } else {
+                open(next);
+            }
         }
     }
 
@@ -168,6 +173,9 @@ final class NodeChannels implements ChannelAdministration {
     private synchronized Verdict<ChannelId> unlessJoined(ChannelId channel) {
         if (frozen) {
             return Verdict.rejected("stopping", "the node is stopping");
+        }
+        if (ledgers.marks().has(channel, Mark.PAUSED)) {
+            return Verdict.rejected("paused", "ledger [" + channel + "] already exists with state [INACTIVE]");
         }
         return open.find(channel).isPresent()
                 ? Verdict.rejected("joined-already", "channel " + channel + " is joined already")
@@ -272,7 +280,9 @@ final class NodeChannels implements ChannelAdministration {
                 () -> node.join(settings.value(), ledger, ledger.privateData().orElseThrow()));
         open.add(served);
         whenOpened.accept(served);
-        var unused = PrivateDataTakeover.start(options.node().storage(), ledger, loop, control);
+        if (!ledgers.marks().has(channel, Mark.UNJOINED)) {
+            var unused = PrivateDataTakeover.start(options.node().storage(), ledger, loop, control);
+        }
         return Verdict.accepted(channel);
     }
 

@@ -9,6 +9,7 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.MemberPorts;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeParts;
@@ -32,6 +33,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,13 +66,22 @@ final class PeerParts implements NodeParts {
         this.options = options;
         this.resources = resources;
         this.runtime = runtime;
+        runtime.atEnd(GoPeerLock.take(options.node().storage())::close);
         LedgerDirectory ledgers =
                 LedgerDirectory.open(options.node().storage().resolve("ledgers"), options.snapshots(), meters);
         runtime.atEnd(ledgers::close);
         node = runtime.calls().await(() -> new PeerNode(ports(trust, transport), options.settings()));
         ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());
         channels = new NodeChannels(
-                ledgers, validation(), trust, options, access, node, runtime.loop(), runtime.calls(), resources);
+                ledgers,
+                validation(options, resources.workers()),
+                trust,
+                options,
+                access,
+                node,
+                runtime.loop(),
+                runtime.calls(),
+                resources);
         runtime.atEnd(channels::close);
         watch = new HealthWatch(runtime.loop(), node);
         PeerServices forClients = new PeerServices(
@@ -104,12 +115,12 @@ final class PeerParts implements NodeParts {
                 .orElseGet(OrdererTls::disabled);
     }
 
-    private ValidationSettings validation() {
+    static ValidationSettings validation(PeerOptions options, Executor workers) {
         CouchDbSettings couchDb = options.services().couchDb();
         return new ValidationSettings(
                 options.services().stateDatabase(),
                 options.node().provider(),
-                resources.workers(),
+                workers,
                 new PrivateDataSettings(
                         options.node().identity().mspId(),
                         options.settings().privateData().transientstoreMaxBlockRetention(),

@@ -9,6 +9,7 @@ import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotFolders;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.snapshot.SnapshotLoader;
@@ -193,6 +194,38 @@ public final class LedgerDirectory implements AutoCloseable {
     /** Notes that the channel is left: it is not listed as joined any more; its chain stays. Close its ledger first. */
     public void leave(ChannelId channel) throws IOException {
         folders.markLeft(channel);
+    }
+
+    public ChannelMarks marks() {
+        return folders.marks();
+    }
+
+    /** Notes that the channel is neither left nor paused. */
+    public void resume(ChannelId channel) throws IOException {
+        folders.markJoined(channel);
+        marks().clear(channel, ChannelMarks.Mark.PAUSED);
+    }
+
+    /** Deletes a ledger that is not open, if there is one. A crash leaves either the whole ledger or nothing. */
+    public void remove(ChannelId channel) throws IOException {
+        folders.remove(channel);
+    }
+
+    /** Whether a ledger that is not open lacks the first blocks of its chain. */
+    public boolean beganWithSnapshot(ChannelId channel) {
+        try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
+            return store.base().height() > 0;
+        }
+    }
+
+    /** Drops the state of a ledger that is not open and has all its blocks, in one write. It validates them again when it is opened. */
+    public void clearState(ChannelId channel, ValidationSettings validation) {
+        try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
+            ChannelStores.open(channel, store, validation, Meters.NONE, Instant::now)
+                    .state()
+                    .clear(0);
+            store.sync();
+        }
     }
 
     /**

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The folders of a ledger directory: {@code CHANNEL/chain} is a database, {@code CHANNEL/height} how long it was,
- * {@code CHANNEL/snapshots} has the requests for snapshots, {@code CHANNEL/left} says that the channel was left, and {@code _CHANNEL} (no channel is called that) is one whose creation has not finished.
+ * {@code CHANNEL/snapshots} has the requests for snapshots, {@code CHANNEL/left} says that the channel was left, and {@code _CHANNEL} (no channel is called that) is one whose creation or removal has not finished.
  */
 public final class ChannelFolders {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelFolders.class);
@@ -107,6 +107,19 @@ public final class ChannelFolders {
         sync(unfinished(channel));
         Files.move(unfinished(channel), root.resolve(channel.name()), StandardCopyOption.ATOMIC_MOVE);
         sync(root);
+    }
+
+    /** Deletes a channel's directory. It loses its name first, so that {@link #open} finishes the deletion after a crash. */
+    public void remove(ChannelId channel) throws IOException {
+        if (exists(channel)) {
+            Files.move(root.resolve(channel.name()), unfinished(channel), StandardCopyOption.ATOMIC_MOVE);
+            sync(root);
+            delete(unfinished(channel));
+        }
+    }
+
+    public ChannelMarks marks() {
+        return new ChannelMarks(root);
     }
 
     public void markLeft(ChannelId channel) throws IOException {

@@ -25,6 +25,17 @@ record GoPeerFolder(Path root) {
     /** The tag of the status in a ledger's metadata. An active ledger has the default status, which is not written. */
     private static final byte STATUS_TAG = 8;
 
+    /** The status that {@code peer node pause} sets. */
+    private static final byte INACTIVE = 1;
+
+    /** What the Go peer would do with a channel at its next start. */
+    enum Status {
+        ACTIVE,
+        PAUSED,
+        /** The channel is half created or half removed. */
+        INCOMPLETE
+    }
+
     private Path chains() {
         return root.resolve("ledgersData/chains/chains");
     }
@@ -47,8 +58,7 @@ record GoPeerFolder(Path root) {
         return Files.isDirectory(chains().resolve(channel.name()));
     }
 
-    /** Whether the Go peer would open the channel: it is not paused, and not half created or half removed. */
-    boolean isActive(ChannelId channel) throws IOException {
+    Status status(ChannelId channel) throws IOException {
         ByteString key = STATUS.concat(ByteString.copyFromUtf8(channel.name()));
         List<LevelDbFiles.Entry> versions = new ArrayList<>();
         LevelDbFiles.read(root.resolve("ledgersData/ledgerProvider"), entry -> {
@@ -58,10 +68,15 @@ record GoPeerFolder(Path root) {
         });
         return versions.stream()
                 .max(Comparator.comparingLong(LevelDbFiles.Entry::sequence))
-                .map(newest -> newest.value()
-                        .filter(metadata -> metadata.isEmpty() || metadata.byteAt(0) != STATUS_TAG)
-                        .isPresent())
-                .orElse(true);
+                .map(newest -> newest.value().map(GoPeerFolder::status).orElse(Status.INCOMPLETE))
+                .orElse(Status.ACTIVE);
+    }
+
+    private static Status status(ByteString metadata) {
+        if (metadata.isEmpty() || metadata.byteAt(0) != STATUS_TAG) {
+            return Status.ACTIVE;
+        }
+        return metadata.size() > 1 && metadata.byteAt(1) == INACTIVE ? Status.PAUSED : Status.INCOMPLETE;
     }
 
     BlockFiles blocks(ChannelId channel, long from) throws IOException {

@@ -4,7 +4,9 @@ import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.takeover.GoPeerFolder.Status;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
@@ -33,7 +35,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
     private static final long BYTES_BETWEEN_REPORTS = 256L << 20;
 
     /**
-     * Takes over all blocks that the node lacks, of channels that it has not left. No ledger may be open.
+     * Takes over all blocks that the node lacks, of channels that it has not left, paused or unjoined. No ledger may be open.
      *
      * @return the Go peer's channels of which the node has no ledger even so, each with the reason
      * @throws IOException if the Go peer's channels cannot be listed
@@ -44,7 +46,9 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
         List<ChannelId> left = ledgers.left();
         for (ChannelId channel : goPeer.channels()) {
             try {
-                if (!left.contains(channel)) {
+                if (ledgers.marks().has(channel, Mark.UNJOINED)) {
+                    LOG.info("Ignoring the Go peer's ledger of a channel that was unjoined: channel={}", channel);
+                } else if (!left.contains(channel) && !ledgers.marks().has(channel, Mark.PAUSED)) {
                     takeOver(goPeer, channel);
                 }
             } catch (IOException | IllegalArgumentException | LedgerException e) {
@@ -63,9 +67,19 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
         return failed;
     }
 
+    /** Whether the Go peer has a ledger of the channel, active or paused, that has not been unjoined here. */
+    public boolean offers(ChannelId channel) throws IOException {
+        GoPeerFolder goPeer = new GoPeerFolder(folder);
+        return goPeer.has(channel)
+                && !ledgers.marks().has(channel, Mark.UNJOINED)
+                && goPeer.status(channel) != Status.INCOMPLETE;
+    }
+
     private void takeOver(GoPeerFolder goPeer, ChannelId channel) throws IOException {
         if (!ledgers.contains(channel)) {
-            if (!goPeer.isActive(channel)) {
+            Status status = goPeer.status(channel);
+            if (status == Status.INCOMPLETE
+                    || (status == Status.PAUSED && !ledgers.marks().has(channel, Mark.RESUMED))) {
                 LOG.info(
                         "Skipping a channel that the Go peer had paused, or was joining or leaving: channel={}",
                         channel);

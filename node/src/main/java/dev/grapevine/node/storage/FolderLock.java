@@ -7,6 +7,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +23,42 @@ public final class FolderLock implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(200);
 
     private final FileChannel file;
+    private final Path folder;
+    private final FolderFormat format;
 
-    private FolderLock(FileChannel file) {
+    private FolderLock(FileChannel file, Path folder, FolderFormat format) {
         this.file = file;
+        this.folder = folder;
+        this.format = format;
+    }
+
+    /**
+     * Takes a directory without waiting, and leaves its format number as it is until {@link #claim}.
+     *
+     * @return empty if the directory is in use
+     * @throws IOException if it cannot be written to, or is of a newer version
+     */
+    public static Optional<FolderLock> tryTake(Path folder, FolderFormat format) throws IOException {
+        FileChannel file = open(folder, format);
+        boolean taken = false;
+        try {
+            taken = tryLock(file) != null;
+            return taken ? Optional.of(new FolderLock(file, folder, format)) : Optional.empty();
+        } finally {
+            if (!taken) {
+                file.close();
+            }
+        }
+    }
+
+    /** Makes earlier versions refuse the directory. Call it before the first change. */
+    public void claim() throws IOException {
+        format.claim(folder);
+    }
+
+    private static FileChannel open(Path folder, FolderFormat format) throws IOException {
+        format.check(folder);
+        return FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /**
@@ -37,9 +71,7 @@ public final class FolderLock implements AutoCloseable {
      */
     public static FolderLock take(Path folder, FolderFormat format, Duration patience, BooleanSupplier given)
             throws IOException {
-        format.check(folder);
-        FileChannel file =
-                FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel file = open(folder, format);
         try {
             long end = System.nanoTime() + patience.toNanos();
             if (tryLock(file) == null) {
@@ -62,7 +94,7 @@ public final class FolderLock implements AutoCloseable {
                 }
             }
             format.claim(folder);
-            return new FolderLock(file);
+            return new FolderLock(file, folder, format);
         } catch (InterruptedException e) {
             file.close();
             Thread.currentThread().interrupt();
