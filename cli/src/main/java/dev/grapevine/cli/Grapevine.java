@@ -17,8 +17,11 @@ import dev.grapevine.cli.material.CryptoCommand;
 import dev.grapevine.cli.node.DoctorCommand;
 import dev.grapevine.cli.node.NodeCommand;
 import dev.grapevine.cli.node.OrdererCommand;
+import dev.grapevine.cli.node.PeerProgram;
 import dev.grapevine.cli.verify.VerifyCommand;
+import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
@@ -70,12 +73,21 @@ public final class Grapevine {
     }
 
     public static void main(String[] arguments) {
+        // bin/peer puts this word before its own arguments.
+        if (arguments.length > 0 && arguments[0].equals("peer")) {
+            System.exit(PeerProgram.execute(
+                    List.of(arguments).subList(1, arguments.length), writer(System.out), writer(System.err)));
+        }
         try {
             System.exit(Laboratory.mustBeLoadedFor(List.of(arguments)) ? Laboratory.run(arguments) : run(arguments));
         } catch (CommandFailure e) {
             System.err.println("grapevine: " + e.getMessage());
             System.exit(CommandLine.ExitCode.SOFTWARE);
         }
+    }
+
+    private static PrintWriter writer(PrintStream stream) {
+        return new PrintWriter(stream, true, StandardCharsets.UTF_8);
     }
 
     /** Runs one command; gives its exit code. */

@@ -10,6 +10,8 @@ import dev.grapevine.node.operations.Pages;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 /** The operations endpoint of a node. */
 public final class NodeOperations {
@@ -26,13 +28,51 @@ public final class NodeOperations {
     public static Optional<OperationsEndpoint> start(
             OperationsSettings settings, GossipMember node, String version, PrometheusMeters meters, LogSpec logging)
             throws IOException {
+        return start(settings, node, CompletableFuture.completedFuture(null), version, meters, logging, pages -> pages);
+    }
+
+    /**
+     * Serves a node that may still be starting, for deployments that use {@code /healthz} as a liveness probe, as Fabric's do. That route then
+     * fails only if a restart would help, and {@code /readyz} has the other checks.
+     *
+     * @param started what {@link GossipMember#start} has returned
+     */
+    public static Optional<OperationsEndpoint> startEarly(
+            OperationsSettings settings,
+            GossipMember node,
+            CompletableFuture<Void> started,
+            String version,
+            PrometheusMeters meters,
+            LogSpec logging)
+            throws IOException {
+        return start(
+                settings,
+                node,
+                started,
+                version,
+                meters,
+                logging,
+                pages -> pages.addCheck("/healthz", node::liveness).addCheck("/readyz", node::health));
+    }
+
+    private static Optional<OperationsEndpoint> start(
+            OperationsSettings settings,
+            GossipMember node,
+            CompletableFuture<Void> started,
+            String version,
+            PrometheusMeters meters,
+            LogSpec logging,
+            UnaryOperator<Pages> adjustment)
+            throws IOException {
         if (settings.listenAddress().isEmpty()) {
             return Optional.empty();
         }
         Optional<OperationsTls> tls = Optional.empty();
         if (settings.tls().isPresent()) {
             tls = Optional.of(OperationsTls.load(settings.tls().get()));
-            node.watch(OwnCertificate.ofChain("operations-tls", tls.get().chain()));
+            OwnCertificate certificate =
+                    OwnCertificate.ofChain("operations-tls", tls.get().chain());
+            CompletableFuture<Void> unused = started.thenRun(() -> node.watch(certificate));
         }
         Pages pages = Pages.of(
                 version,
@@ -42,6 +82,6 @@ public final class NodeOperations {
                 logging);
         Endpoint address =
                 Endpoint.parseListening(settings.listenAddress().get()).value();
-        return Optional.of(OperationsEndpoint.start(address.toListen(), tls, pages));
+        return Optional.of(OperationsEndpoint.start(address.toListen(), tls, adjustment.apply(pages)));
     }
 }

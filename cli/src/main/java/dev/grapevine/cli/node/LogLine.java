@@ -58,6 +58,10 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
         });
     }
 
+    static String message(ILoggingEvent event) {
+        return Printable.of(named(event.getFormattedMessage()));
+    }
+
     @Override
     public String doLayout(ILoggingEvent event) {
         IThrowableProxy thrown = event.getThrowableProxy();
@@ -66,7 +70,7 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
                         TIME.format(Instant.ofEpochMilli(event.getTimeStamp())),
                         event.getLevel(),
                         names.abbreviate(event.getLoggerName()),
-                        Printable.of(named(event.getFormattedMessage())),
+                        message(event),
                         thrown == null ? "" : ThrowableProxyUtil.asString(new Shown(thrown)));
     }
 

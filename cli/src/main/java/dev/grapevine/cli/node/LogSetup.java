@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.Layout;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.OnErrorConsoleStatusListener;
@@ -19,7 +20,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     public ExecutionStatus configure(LoggerContext context) {
         // Otherwise Logback loads date formatters to report faults of its own, which takes a hundredth of a second.
         context.getStatusManager().add(new OnErrorConsoleStatusListener());
-        LogLine line = new LogLine();
+        Layout<ILoggingEvent> line =
+                "json".equals(System.getenv("FABRIC_LOGGING_FORMAT")) ? new JsonLogLine() : new LogLine();
         line.start();
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setLayout(line);

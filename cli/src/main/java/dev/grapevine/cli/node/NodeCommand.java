@@ -2,26 +2,16 @@ package dev.grapevine.cli.node;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.node.init.InitCommand;
-import dev.grapevine.ledger.rocks.RocksLibrary;
-import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.ConfigurationException;
-import dev.grapevine.node.metrics.JvmMeters;
-import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -32,10 +22,6 @@ import picocli.CommandLine.Option;
         subcommands = InitCommand.class,
         mixinStandardHelpOptions = true)
 public final class NodeCommand {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
-    /** The exit code of a virtual machine that ends for the same reason. */
-    private static final int OUT_OF_MEMORY = 3;
-
     @Command(
             name = "start",
             description = {
@@ -59,42 +45,8 @@ public final class NodeCommand {
                                     "Run in chaincode dev mode, as with chaincode.mode: dev. You start the chaincode"
                                             + " yourself, and it needs no package. TLS must be off.")
                     boolean devMode) {
-        // This library takes long to load; another thread does that while this one reads the configuration.
-        CompletableFuture<Void> unused = CompletableFuture.runAsync(RocksLibrary::load);
-        LogbackLevels logging = new LogbackLevels();
-        activate(logging);
-        Map<String, String> environment = new HashMap<>(System.getenv());
-        if (devMode) {
-            environment.put("CORE_CHAINCODE_MODE", "dev");
-        }
-        PeerConfiguration configuration = read(coreYaml(file), environment);
-        PrometheusMeters meters = new PrometheusMeters();
-        JvmMeters.register(meters);
-        NodeResources resources = NodeResources.create();
-        unused = resources.outOfMemory().thenAccept(NodeCommand::end);
-        try {
-            PeerService service = new PeerService(configuration, resources, meters, logging);
-            service.start();
-            Termination.await(service::renew, service.news(), () -> {
-                service.close();
-                resources.close();
-            });
-            return 0;
-        } catch (CompletionException e) {
-            throw new CommandFailure("the peer cannot start", e.getCause() == null ? e : e.getCause());
-        } catch (IllegalArgumentException | UncheckedIOException e) {
-            throw new CommandFailure("the peer cannot start", e);
-        } catch (IOException e) {
-            throw new CommandFailure("the operations endpoint cannot start", e);
-        }
-    }
-
-    /** At once, as if killed: nothing that was committed is lost, and an end in good order may need memory. */
-    private static void end(OutOfMemoryError failure) {
-        LOG.error(
-                "Out of memory: {}. The process exits so that it can be restarted; if this recurs, raise" + " -Xmx",
-                failure.getMessage());
-        Runtime.getRuntime().halt(OUT_OF_MEMORY);
+        ForegroundPeer.run(coreYaml(file), devMode, PeerService.Probes.GRAPEVINE);
+        return 0;
     }
 
     static void activate(LogbackLevels logging) {

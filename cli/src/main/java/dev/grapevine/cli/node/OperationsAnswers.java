@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,8 +35,13 @@ record OperationsAnswers(String health, String metrics, String network) {
         }
         String address = "http://" + Doctor.fromHere(settings.listenAddress().get());
         try {
+            // A peer that 'peer node start' has started reports its checks at /readyz.
+            HttpResponse<String> ready = get(address + "/readyz");
+            HttpResponse<String> health = ready.statusCode() == 404 ? get(address + "/healthz") : ready;
             return new OperationsAnswers(
-                            get(address + "/healthz"), get(address + "/metrics"), get(address + "/network"))
+                            health.body(),
+                            get(address + "/metrics").body(),
+                            get(address + "/network").body())
                     .findings();
         } catch (IOException e) {
             return List.of();
@@ -45,10 +51,10 @@ record OperationsAnswers(String health, String metrics, String network) {
         }
     }
 
-    private static String get(String url) throws IOException, InterruptedException {
+    private static HttpResponse<String> get(String url) throws IOException, InterruptedException {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
     }
 
     List<Finding> findings() throws IOException {

@@ -39,6 +39,7 @@ final class PeerService implements AutoCloseable {
     private final NodeResources resources;
     private final PrometheusMeters meters;
     private final LogSpec logging;
+    private final Probes probes;
     private final Semaphore news = new Semaphore(0);
     /** The fingerprints of the files at the last look, and when the peer was made. */
     private ByteString files;
@@ -48,17 +49,31 @@ final class PeerService implements AutoCloseable {
     private Optional<OperationsEndpoint> operations = Optional.empty();
     private boolean closed;
 
+    /** The health probes that the operations endpoint is made for. */
+    enum Probes {
+        /** The endpoint opens once the peer runs, and {@code /healthz} reports everything that an operator should act on. */
+        GRAPEVINE,
+        /** The endpoint opens at once, and {@code /healthz} is a liveness probe. */
+        FABRIC
+    }
+
     /**
      * A peer that does nothing before {@link #start}.
      *
      * @throws IllegalArgumentException if its identity or a TLS file cannot be used, saying why
      * @throws UncheckedIOException if a file cannot be read
      */
-    PeerService(PeerConfiguration configuration, NodeResources resources, PrometheusMeters meters, LogSpec logging) {
+    PeerService(
+            PeerConfiguration configuration,
+            NodeResources resources,
+            PrometheusMeters meters,
+            LogSpec logging,
+            Probes probes) {
         this.configuration = configuration;
         this.resources = resources;
         this.meters = meters;
         this.logging = logging;
+        this.probes = probes;
         this.files = CertificateFiles.hash(configuration.node());
         this.taken = files;
         this.peer = create(PeerOptions.of(configuration));
@@ -72,15 +87,22 @@ final class PeerService implements AutoCloseable {
 
     /** @throws CompletionException if the peer cannot start, for the reason that is the cause */
     synchronized void start() throws IOException {
-        peer.start().join();
+        NodeConfiguration node = configuration.node();
+        CompletableFuture<Void> started = peer.start();
+        if (probes == Probes.FABRIC) {
+            operations = NodeOperations.startEarly(
+                    node.operations(), peer, started, BuildVersion.current(), meters, logging);
+        }
+        started.join();
         peer.onMembership(Runnable::run, new MembershipListener() {
             @Override
             public void joined(NetworkMember member) {
                 wake();
             }
         });
-        NodeConfiguration node = configuration.node();
-        operations = NodeOperations.start(node.operations(), peer, BuildVersion.current(), meters, logging);
+        if (probes == Probes.GRAPEVINE) {
+            operations = NodeOperations.start(node.operations(), peer, BuildVersion.current(), meters, logging);
+        }
         operations.map(OperationsEndpoint::pages).ifPresent(pages -> {
             peer.addPagesTo(pages);
             pages.addGuarded("/doctor", new DoctorPage(node, resources).readOnly());

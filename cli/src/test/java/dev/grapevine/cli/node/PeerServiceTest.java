@@ -69,7 +69,11 @@ class PeerServiceTest {
             operations: {listenAddress: 127.0.0.1:%2$d}
             """.formatted(freePort(), operationsPort));
         service = new PeerService(
-                NodeCommand.read(file, System.getenv()), resources, new PrometheusMeters(), new LogbackLevels());
+                NodeCommand.read(file, System.getenv()),
+                resources,
+                new PrometheusMeters(),
+                new LogbackLevels(),
+                PeerService.Probes.GRAPEVINE);
         service.start();
     }
 

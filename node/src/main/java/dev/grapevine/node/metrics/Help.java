@@ -5,6 +5,7 @@ import java.util.Map;
 /** A sentence on each meter that has more to say than its name. */
 final class Help {
     private static final Map<String, String> SENTENCES = Map.ofEntries(
+            Map.entry("fabric_version", "The version of Fabric whose behaviour this peer follows."),
             Map.entry("gossip_state_height", "Ledger height of the channel after the last commit."),
             Map.entry(
                     "gossip_state_commit_duration", "Seconds from handing a block to the ledger until it was durable."),

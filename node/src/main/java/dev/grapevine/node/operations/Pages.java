@@ -56,6 +56,11 @@ public final class Pages {
         return this;
     }
 
+    /** Adds a page that reports a check in the form of {@code /healthz}. */
+    public Pages addCheck(String path, HealthCheck check) {
+        return add(path, new HealthPage(check).readOnly());
+    }
+
     /** Adds a page that under TLS is only for clients with a certificate. */
     public Pages addGuarded(String path, Page page) {
         byPath.put(path, new Entry(page, true));

@@ -1,0 +1,74 @@
+package dev.grapevine.cli.node;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.ledger.rocks.RocksLibrary;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.config.NodeConfiguration;
+import dev.grapevine.node.metrics.JvmMeters;
+import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.config.PeerConfiguration;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a peer until the process is told to end, for both {@code grapevine node start} and {@code peer node start}. */
+final class ForegroundPeer {
+    private static final Logger LOG = LoggerFactory.getLogger(ForegroundPeer.class);
+    /** The exit code of a virtual machine that ends for the same reason. */
+    private static final int OUT_OF_MEMORY = 3;
+
+    private ForegroundPeer() {}
+
+    static void run(Path coreYaml, boolean devMode, PeerService.Probes probes) {
+        // This library takes long to load; another thread does that while this one reads the configuration.
+        CompletableFuture<Void> unused = CompletableFuture.runAsync(RocksLibrary::load);
+        LogbackLevels logging = new LogbackLevels();
+        NodeCommand.activate(logging);
+        Signals.dumpThreadsOnUsr1();
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        if (devMode) {
+            environment.put("CORE_CHAINCODE_MODE", "dev");
+        }
+        PeerConfiguration configuration = NodeCommand.read(coreYaml, environment);
+        PrometheusMeters meters = new PrometheusMeters();
+        JvmMeters.register(meters);
+        meters.gauge("fabric_version", "version", PeerProgram.FABRIC_VERSION).set(1);
+        NodeResources resources = NodeResources.create();
+        unused = resources.outOfMemory().thenAccept(ForegroundPeer::end);
+        try {
+            PeerService service = new PeerService(configuration, resources, meters, logging, probes);
+            service.start();
+            NodeConfiguration node = configuration.node();
+            // Scripts and test harnesses wait for these words.
+            LOG.info(
+                    "Started peer with ID=[{}], network ID=[{}], address=[{}]",
+                    node.id(),
+                    node.networkId(),
+                    node.address());
+            Termination.await(service::renew, service.news(), () -> {
+                service.close();
+                resources.close();
+            });
+        } catch (CompletionException e) {
+            throw new CommandFailure("the peer cannot start", e.getCause() == null ? e : e.getCause());
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            throw new CommandFailure("the peer cannot start", e);
+        } catch (IOException e) {
+            throw new CommandFailure("the operations endpoint cannot start", e);
+        }
+    }
+
+    /** At once, as if killed: nothing that was committed is lost, and an end in good order may need memory. */
+    private static void end(OutOfMemoryError failure) {
+        LOG.error(
+                "Out of memory: {}. The process exits so that it can be restarted; if this recurs, raise -Xmx",
+                failure.getMessage());
+        Runtime.getRuntime().halt(OUT_OF_MEMORY);
+    }
+}

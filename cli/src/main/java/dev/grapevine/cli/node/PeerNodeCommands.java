@@ -1,0 +1,138 @@
+package dev.grapevine.cli.node;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.StoppedPeer;
+import dev.grapevine.proto.Printable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The commands below Fabric's {@code peer node}. */
+@Command(name = "node", description = "Start a peer, or change the ledgers of a stopped one.")
+final class PeerNodeCommands implements Runnable {
+    @Spec
+    private CommandSpec spec;
+
+    /** Fabric's option for the channel. */
+    static final class Channel {
+        @Option(
+                names = {"-c", "--channelID"},
+                paramLabel = "CHANNEL",
+                description = "The channel.")
+        private @Nullable String name;
+
+        String required() {
+            if (name == null || name.isEmpty()) {
+                throw new CommandFailure("Must supply channel ID");
+            }
+            return name;
+        }
+    }
+
+    @Override
+    public void run() {
+        spec.commandLine().usage(spec.commandLine().getOut());
+    }
+
+    @Command(name = "start", description = "Run the peer, with the core.yaml in FABRIC_CFG_PATH.")
+    void start(
+            @Option(
+                            names = "--peer-chaincodedev",
+                            arity = "0..1",
+                            paramLabel = "true|false",
+                            description = "Run in chaincode dev mode.")
+                    boolean devMode) {
+        Signals.exitNormallyOnTermination();
+        ForegroundPeer.run(coreYaml(), devMode, PeerService.Probes.FABRIC);
+    }
+
+    @Command(name = "pause", description = "Make the peer start without a channel.")
+    void pause(@Mixin Channel channel) {
+        String name = channel.required();
+        change(peer -> peer.pause(name));
+    }
+
+    @Command(name = "resume", description = "Make the peer open a paused channel again.")
+    void resume(@Mixin Channel channel) {
+        String name = channel.required();
+        change(peer -> peer.resume(name));
+    }
+
+    @Command(name = "unjoin", description = "Delete a channel's blocks, state and private data.")
+    void unjoin(@Mixin Channel channel) {
+        String name = channel.required();
+        change(peer -> peer.unjoin(name));
+    }
+
+    @Command(name = "rebuild-dbs", description = "Drop the state of all channels, so that the next start rebuilds it.")
+    void rebuild() {
+        change(StoppedPeer::rebuildDatabases);
+    }
+
+    /** Fabric fails in the same way on every directory of v2 or later. */
+    @Command(name = "upgrade-dbs", description = "Report that no upgrade is required; a start upgrades the directory.")
+    void upgrade() {
+        change(peer -> {
+            throw new CommandFailure("the data format is already up to date. No upgrade is required");
+        });
+    }
+
+    @Command(name = "reset", description = "Not supported.")
+    void reset() {
+        refuse("reset");
+    }
+
+    @Command(name = "rollback", description = "Not supported.")
+    @SuppressWarnings("UnusedVariable") // the options are accepted so that the user sees the real obstacle
+    void rollback(
+            @Mixin Channel channel,
+            @Option(
+                            names = {"-b", "--blockNumber"},
+                            paramLabel = "N",
+                            description = "The last block to keep.")
+                    long block) {
+        refuse("rollback");
+    }
+
+    private static void refuse(String command) {
+        throw new CommandFailure("'peer node " + command + "' is not supported by Grapevine; nothing was changed. Use"
+                + " 'peer node rebuild-dbs' to validate the stored blocks again, or 'peer node unjoin' and a new join"
+                + " to fetch them again");
+    }
+
+    private static void change(StoppedPeer.Operation operation) {
+        NodeCommand.activate(new LogbackLevels());
+        try {
+            StoppedPeer.change(PeerOptions.of(NodeCommand.read(coreYaml(), System.getenv())), operation);
+        } catch (IOException | UncheckedIOException | IllegalArgumentException | LedgerException e) {
+            throw new CommandFailure(Printable.reason(e));
+        }
+    }
+
+    /** Looks where Fabric does: in {@code FABRIC_CFG_PATH} if that is set, and otherwise in the current and the standard directory. */
+    private static Path coreYaml() {
+        String given = System.getenv().getOrDefault("FABRIC_CFG_PATH", "");
+        if (!given.isEmpty() && !Files.isDirectory(Path.of(given))) {
+            throw new CommandFailure("FABRIC_CFG_PATH " + given + " does not exist");
+        }
+        List<Path> directories = given.isEmpty()
+                ? List.of(Path.of("").toAbsolutePath(), Path.of("/etc/hyperledger/fabric"))
+                : List.of(Path.of(given));
+        return directories.stream()
+                .map(directory -> directory.resolve("core.yaml"))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(
+                        "there is no core.yaml in " + directories + "; set FABRIC_CFG_PATH to its directory"));
+    }
+}

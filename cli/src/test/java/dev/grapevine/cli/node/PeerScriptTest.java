@@ -1,0 +1,179 @@
+package dev.grapevine.cli.node;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.grapevine.cli.Grapevine;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.node.storage.FolderFormat;
+import dev.grapevine.node.storage.FolderLock;
+import dev.grapevine.proto.RecordedNetwork;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code bin/peer} through a symbolic link, in the layout of a package. */
+@Tag("system")
+@EnabledOnOs(OS.LINUX)
+@Timeout(value = 3, unit = TimeUnit.MINUTES)
+class PeerScriptTest {
+    @TempDir
+    private Path folder;
+
+    private final List<Process> processes = new ArrayList<>();
+    private final HttpClient http = HttpClient.newHttpClient();
+    private Path peer;
+
+    @BeforeEach
+    void install() throws IOException {
+        Path script = Files.createDirectories(folder.resolve("opt/bin")).resolve("peer");
+        Files.copy(Path.of("../bin/peer"), script, StandardCopyOption.COPY_ATTRIBUTES);
+        peer = Files.createSymbolicLink(folder.resolve("peer"), script);
+    }
+
+    @AfterEach
+    void kill() throws InterruptedException {
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    private String script(String name, String command) throws IOException {
+        Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + command + "\n");
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"))
+                .toString();
+    }
+
+    private Process start(Map<String, String> environment, String... words) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(peer.toString()), Stream.of(words))
+                        .toList())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("output").toFile());
+        builder.environment().keySet().removeIf(name -> name.matches("(CORE|FABRIC|GRAPEVINE)_.*|JAVA_TOOL_OPTIONS"));
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        processes.add(process);
+        return process;
+    }
+
+    private String output() {
+        return RecordedNetwork.bytes(folder.resolve("output")).toStringUtf8();
+    }
+
+    private String run(String goPeer, String... words) throws Exception {
+        return start(Map.of("GRAPEVINE_GO_PEER", goPeer), words).waitFor() + " " + output().strip();
+    }
+
+    @Test
+    void handsOnlyClientCommandsToTheGoProgram() throws Exception {
+        script("opt/grapevine", "echo grapevine \"$@\"");
+        String goPeer = script("go-peer", "echo \"go $# $3\"; exit 7");
+
+        assertThat(run(goPeer, "chaincode", "query", "a b")).isEqualTo("7 go 3 a b");
+        assertThat(run(goPeer, "node", "start")).isEqualTo("0 grapevine peer node start");
+        assertThat(run("", "channel", "list")).isEqualTo("0 grapevine peer channel list");
+        assertThat(run(peer.toString(), "channel", "list")).isEqualTo("0 grapevine peer channel list");
+        assertThat(run(goPeer + "-absent", "channel", "list")).startsWith("1 Error: GRAPEVINE_GO_PEER is");
+    }
+
+    @Test
+    void takesAGoPeersPlaceForProbesScriptsAndSignals() throws Throwable {
+        int operations = Ports.free();
+        Path data = prepareGoPeer(operations);
+        Process process;
+        // The lock holds the peer in its start, as a long takeover does.
+        try (FolderLock predecessor = FolderLock.take(data, FolderFormat.CURRENT, Duration.ZERO, () -> false)) {
+            process = start(
+                    Map.of("FABRIC_CFG_PATH", folder.toString(), "FABRIC_LOGGING_FORMAT", "json"),
+                    "node",
+                    "start",
+                    "--peer-chaincodedev=false");
+            awaitOutput(process, "Operations endpoint is listening", () -> {});
+            assertThat(get(operations, "/healthz").statusCode()).isEqualTo(200);
+            assertThat(get(operations, "/readyz").statusCode()).isEqualTo(503);
+        }
+        awaitOutput(
+                process,
+                "Started peer with ID=[peer0], network ID=[dev], address=[127.0.0.1:",
+                () -> assertThat(get(operations, "/healthz").statusCode()).isEqualTo(200));
+
+        assertThat(output())
+                .containsPattern("Joining gossip network of channel lab with \\d organizations")
+                .contains("Copied the Go peer's blocks");
+        assertThat(get(operations, "/metrics").body()).contains("fabric_version{version=\"v3.1.5\"} 1");
+
+        new ProcessBuilder("sh", "-c", "kill -USR1 " + process.pid()).start().waitFor();
+        eventually(() -> assertThat(output()).contains("Received signal: SIGUSR1", "Thread: name=main"));
+        assertThat(get(operations, "/healthz").statusCode()).isEqualTo(200);
+
+        process.destroy();
+        assertThat(process.waitFor()).isZero();
+        for (String line :
+                output().lines().filter(line -> !line.startsWith("WARNING: ")).toList()) {
+            JsonNode event = new ObjectMapper().readTree(line);
+            assertThat(event.fieldNames()).toIterable().contains("level", "ts", "name", "msg");
+        }
+    }
+
+    private void awaitOutput(Process process, String text, Executable meanwhile) throws Throwable {
+        while (!output().contains(text)) {
+            meanwhile.execute();
+            assertThat(process.waitFor(50, TimeUnit.MILLISECONDS)).as(output()).isFalse();
+        }
+    }
+
+    private Path prepareGoPeer(int operations) throws IOException {
+        script(
+                "opt/grapevine",
+                "exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' %s \"$@\""
+                        .formatted(
+                                System.getProperty("java.home"),
+                                System.getProperty("java.class.path"),
+                                Grapevine.class.getName()));
+        RecordedNetwork.unpack("go-peer/crypto.zip", folder);
+        RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
+        Files.writeString(folder.resolve("core.yaml"), """
+            peer:
+              id: peer0
+              address: 127.0.0.1:%1$d
+              listenAddress: 127.0.0.1:%1$d
+              localMspId: Org1MSP
+              mspConfigPath: crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp
+              fileSystemPath: data
+              tls: {enabled: false}
+            operations: {listenAddress: 127.0.0.1:%2$d}
+            metrics: {provider: prometheus}
+            """.formatted(Ports.free(), operations));
+        return folder.resolve("data");
+    }
+
+    private HttpResponse<String> get(int port, String path) throws IOException, InterruptedException {
+        return http.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+}
