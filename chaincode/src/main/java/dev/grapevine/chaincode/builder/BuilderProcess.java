@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
  * stderr is closed, so a child that has inherited stderr keeps it alive. Safe from any thread.
  */
 final class BuilderProcess {
+    private static final Duration POLL = Duration.ofMillis(10);
+
     private final Duration grace;
     private final Logger log;
     private final ProgramOutput output;
@@ -131,17 +133,22 @@ final class BuilderProcess {
             if (!started.join().waitFor(grace.toNanos(), TimeUnit.NANOSECONDS)) {
                 return false;
             }
-            for (ProcessHandle descendant : descendants) {
-                if (descendant.isAlive()) {
-                    descendant.onExit().get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            // Only a parent is told of an exit. ProcessHandle.onExit polls too, and never ends for a zombie.
+            while (descendants.stream().anyMatch(BuilderProcess::isRunning)) {
+                if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
+                    return false;
                 }
+                LockSupport.parkNanos(POLL.toNanos());
             }
             return true;
-        } catch (TimeoutException | ExecutionException e) {
-            return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /** An orphan that has exited stays a zombie in a container whose first process does not reap it. It counts as alive, but has no command. */
+    static boolean isRunning(ProcessHandle process) {
+        return process.isAlive() && process.info().command().isPresent();
     }
 }
