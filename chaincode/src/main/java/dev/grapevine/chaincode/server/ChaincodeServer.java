@@ -32,6 +32,9 @@ public final class ChaincodeServer implements AutoCloseable {
     /** Shims ping once a minute. A chaincode on a host that has gone is noticed by the server's own pings. */
     private static final long PING_SECONDS = 60;
 
+    /** A chaincode that a debugger has paused answers no pings, so dev mode has a Go peer's interval. */
+    private static final long DEV_PING_SECONDS = TimeUnit.HOURS.toSeconds(2);
+
     private static final long PONG_SECONDS = 20;
     private static final long HANDSHAKE_SECONDS = 30;
     private static final long CLOSE_SECONDS = 2;
@@ -103,7 +106,7 @@ public final class ChaincodeServer implements AutoCloseable {
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .maxConnectionIdle(PING_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTime(settings.devMode() ? DEV_PING_SECONDS : PING_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(PONG_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(PING_SECONDS / 2, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
