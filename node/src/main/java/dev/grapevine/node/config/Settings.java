@@ -307,6 +307,16 @@ public final class Settings {
         }
     }
 
+    /** Reads keys whose faults must not stop a peer, which may never need them. Each fault becomes a warning. */
+    public <T> T leniently(Supplier<T> reading) {
+        int earlier = faults.size();
+        T value = reading.get();
+        List<String> found = faults.subList(earlier, faults.size());
+        found.forEach(fault -> warnings.add("Ignoring an invalid configuration value: " + fault));
+        found.clear();
+        return value;
+    }
+
     /** Builds a value that checks itself; an objection of the value becomes a fault. */
     public <T> T checked(Supplier<T> build, Supplier<T> standIn) {
         try {

@@ -86,9 +86,10 @@ record DockerReader(Settings settings) {
         return Optional.of(settings.text(HOST + name, "")).filter(text -> !text.isEmpty());
     }
 
+    /** Helm writes large numbers with an exponent, which a Go peer accepts. */
     private long number(String name, String text) {
         try {
-            return Long.decode(text);
+            return text.matches("\\d\\.\\d+e\\+\\d+") ? (long) Double.parseDouble(text) : Long.decode(text);
         } catch (NumberFormatException e) {
             settings.fault(HOST + name, text, "it must be a whole number without a unit");
             return 0;

@@ -19,14 +19,16 @@ record LaunchReader(Settings settings) {
     private static final String BUILDERS = "chaincode.externalBuilders";
     private static final String MODE = "chaincode.mode";
 
+    /** A Go peer starts despite a malformed timeout, or number or flag for Docker, and so did the releases that ignored those keys. */
     LaunchSettings read() {
         return new LaunchSettings(
-                settings.duration(
+                settings.leniently(() -> settings.duration(
                         "chaincode.installTimeout",
-                        LaunchSettings.servicesOnly().installTimeout()),
+                        LaunchSettings.servicesOnly().installTimeout())),
                 server(),
                 builders(),
-                List.copyOf(new DockerReader(settings).read().stream().toList()));
+                List.copyOf(settings.leniently(new DockerReader(settings)::read).stream()
+                        .toList()));
     }
 
     private ServerSettings server() {

@@ -109,12 +109,25 @@ class LaunchReaderTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"2g, 0", "2.147483648e+09, 2147483648", "0x10, 16", "-1, -1"})
+    void valuesThatAGoPeerAndEarlierReleasesStartWithDoNotStopThePeer(String memory, long bytes) throws Exception {
+        LaunchSettings launch = read(Map.of(
+                "CORE_VM_DOCKER_HOSTCONFIG_MEMORY", memory,
+                "CORE_VM_DOCKER_ATTACHSTDOUT", "yes",
+                "CORE_CHAINCODE_INSTALLTIMEOUT", "600"));
+
+        DockerSettings docker = (DockerSettings) launch.others().get(0);
+        assertThat(docker.hostConfig()).containsEntry("Memory", bytes);
+        assertThat(docker.attachStdout()).isFalse();
+        assertThat(launch.installTimeout()).hasMinutes(5);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
     CORE_CHAINCODE_MODE              | dev            | dev mode needs peer.tls.enabled: false
     CORE_CHAINCODE_EXTERNALBUILDERS  | [{name: mine}] | has a builder without a path
     CORE_CHAINCODE_EXTERNALBUILDERS  | mine           | has 'mine' in place of a list
     CORE_CHAINCODE_EXTERNALBUILDERS  | [{name: mine   | is not YAML
-    CORE_VM_DOCKER_HOSTCONFIG_MEMORY | 2g             | a whole number without a unit
     """)
     void aMistakeStopsThePeerWithItsCause(String variable, String value, String cause) {
         assertThatThrownBy(() -> read(Map.of(variable, value)))
