@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.connection.ChaincodeDialer;
 import dev.grapevine.chaincode.connection.ServiceAddress;
 import dev.grapevine.chaincode.connection.ServiceLauncher;
+import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs packages with external builders. A package is built once: a kept build is used whatever has become of the builder's programs. */
+/** Runs packages with external builders. A package is built once: a kept build is used even if the builder's programs have changed. */
 public final class BuilderLauncher implements Launcher {
     private static final Logger log = LoggerFactory.getLogger(BuilderLauncher.class);
 
@@ -60,13 +61,29 @@ public final class BuilderLauncher implements Launcher {
         return context.builds().submit(() -> {
             KeptBuild kept = KeptBuild.of(builds, source.id());
             try {
-                return kept.isFinished() || buildAnew(source, kept)
-                        ? Optional.of(restore(source.id(), kept))
-                        : Optional.empty();
+                boolean accepted = kept.isFinished() ? !isSuperseded(source, kept) : buildAnew(source, kept);
+                return accepted ? Optional.of(restore(source.id(), kept)) : Optional.empty();
             } catch (IOException e) {
                 throw new IOException("external builder failed: " + Printable.reason(e), e);
             }
         });
+    }
+
+    /**
+     * Whether the built-in launcher replaces the builder of a service. The kept address has the values that the templates had on the Go peer, and
+     * the operator may have changed them since.
+     */
+    private boolean isSuperseded(ChaincodePackage source, KeptBuild kept) throws IOException {
+        return source.type().equals(ChaincodePackage.SERVICE)
+                && TemplateValues.areIn(context.environment())
+                && kept.isService()
+                && named(kept.builderName())
+                        .filter(builder -> builder.has("detect"))
+                        .isEmpty();
+    }
+
+    private Optional<ExternalBuilder> named(String name) {
+        return builders.stream().filter(builder -> builder.name().equals(name)).findFirst();
     }
 
     /** False if no builder accepts the package. */
@@ -165,9 +182,7 @@ public final class BuilderLauncher implements Launcher {
             return new ReleasedService(id, kept, dialer);
         }
         String name = kept.builderName();
-        ExternalBuilder builder = builders.stream()
-                .filter(candidate -> candidate.name().equals(name))
-                .findFirst()
+        ExternalBuilder builder = named(name)
                 .orElseThrow(() -> new IOException("existing build could not be restored: chaincode '" + id
                         + "' was already built with builder '" + name + "', but that builder is no longer available;"
                         + " configure it again, or remove the build from externalbuilder/builds"));

@@ -44,6 +44,11 @@ public final class TemplateValues {
         return new TemplateValues(json.any(), true);
     }
 
+    /** Whether the environment has values for templates. */
+    public static boolean areIn(Map<String, String> environment) {
+        return !environment.getOrDefault(VARIABLE, "").isBlank();
+    }
+
     /** Returns the values of a variable that holds only strings. */
     public static TemplateValues ofStrings(Map<String, String> values) {
         return new TemplateValues(new TreeMap<>(values), true);
