@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import static dev.grapevine.node.Eventually.eventually;
 import static dev.grapevine.peer.TestNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
@@ -39,7 +40,8 @@ class SnapshotPeerTest {
             Path snapshot = options.snapshots().resolve("completed/mychannel/2");
             eventually(() -> assertThat(snapshot).isDirectory());
 
-            GossipPeer other = network.start(network.options(1, TestNetwork.freeAddress(), first));
+            PeerOptions ofOther = network.options(1, TestNetwork.freeAddress(), first);
+            GossipPeer other = network.start(ofOther);
             assertThat(other.join(damaged(snapshot)).join().rejection().detail())
                     .contains("public_state.data is damaged");
             assertThat(other.join(snapshot).join().value()).isEqualTo(CHANNEL);
@@ -53,6 +55,10 @@ class SnapshotPeerTest {
                 assertThat(other.block(CHANNEL, 3).join()).contains(block);
             });
             assertThat(other.block(CHANNEL, 2).join()).isEmpty();
+
+            other.close();
+            assertThatThrownBy(() -> StoppedPeer.change(ofOther, StoppedPeer::rebuildDatabases))
+                    .hasMessageContaining("channel(s) [mychannel] that were bootstrapped from snapshot");
         }
     }
 

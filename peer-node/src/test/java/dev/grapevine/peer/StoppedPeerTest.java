@@ -74,7 +74,7 @@ class StoppedPeerTest {
     }
 
     @Test
-    void aPausedChannelIsAbsentUntilItIsResumed() throws IOException {
+    void aPausedOrLeftChannelIsAbsentUntilItIsResumed() throws IOException {
         Block genesis;
         change(peer -> peer.pause("lab"));
         try (GossipPeer peer = start()) {
@@ -89,10 +89,13 @@ class StoppedPeerTest {
             assertThat(peer.channels()).containsExactly(LAB);
             assertThat(peer.join(genesis).join().rejection().detail())
                     .isEqualTo("ledger [other] already exists with state [INACTIVE]");
+            peer.leave(LAB).join().value();
         }
 
         change(peer -> peer.resume("other"));
+        change(peer -> peer.resume("lab"));
         try (GossipPeer peer = start()) {
+            assertThat(peer.channels()).containsExactly(LAB, OTHER);
             assertThat(ledger(peer, OTHER).height()).isEqualTo(4);
         }
     }
