@@ -71,7 +71,8 @@ final class PageRead<T> implements MomentTask.Work<QueryPage<T>> {
         Documents documents = moment.documents()
                 .orElseThrow(() -> new IllegalStateException("rich queries need ledger.state.stateDatabase: CouchDB"))
                 .in(space);
-        return new QueryCursor(Query.parse(ByteString.copyFromUtf8(text), bookmark), documents, pageSize, pageSize);
+        return new QueryCursor(Query.parse(ByteString.copyFromUtf8(text), bookmark), documents, pageSize, pageSize)
+                .withoutLoss();
     }
 
     @Override

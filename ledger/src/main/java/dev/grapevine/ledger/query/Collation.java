@@ -47,7 +47,17 @@ final class Collation {
         }
         return one instanceof Json.Members members
                 ? compareMembers(members, (Json.Members) other)
-                : exact(one).compareTo(exact(other));
+                : compareNumbers(one, other);
+    }
+
+    /** Rounding keeps the order, so the exact values are needed only if the nearest doubles are equal. */
+    private static int compareNumbers(Json one, Json other) {
+        double difference = nearest(one) - nearest(other);
+        return difference == 0 ? exact(one).compareTo(exact(other)) : (int) Math.signum(difference);
+    }
+
+    private static double nearest(Json number) {
+        return number instanceof Json.Whole whole ? whole.value().doubleValue() : ((Json.Real) number).value();
     }
 
     /** Compares values of the field {@code _id}: strings compare by their bytes, and are greater than every other value. */

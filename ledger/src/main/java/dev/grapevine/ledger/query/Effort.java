@@ -1,22 +1,60 @@
 package dev.grapevine.ledger.query;
 
-/** The work that a selector has spent on one document. A scan can pause between documents only, so the work for one has to be bounded. */
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * The work that a query has spent on its own text or on one document. A query can pause between documents only, so this work has to be bounded.
+ * Counting is not enough, because a client can make a single comparison or step a thousand times as expensive as usual. One thread only.
+ */
 final class Effort {
     private static final int MAX_COMPARISONS = 5_000_000;
 
     /** About the number of steps after which PCRE gives up. */
     private static final int REGEX_STEPS = 10_000_000;
 
+    private static final int MAX_MEBIBYTES = 8;
+
+    /** Several times what the counts allow at their usual cost. It is CPU time, so a busy machine refuses nothing more than an idle one. */
+    private static final Duration MAX_TIME = Duration.ofSeconds(3);
+
+    /** Reading the clock is a system call, which most documents never need. */
+    private static final int STEPS_BETWEEN_CHECKS = 1_024;
+
+    private static final int STEPS_OF_COMPARISON = 16;
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    private final LongSupplier cpuNanos;
     private long comparisons;
     private int regexSteps;
+    private long bytes;
+    private long stepsSinceCheck;
+    /** Zero until the clock is first read. */
+    private long deadline;
+
+    Effort(LongSupplier cpuNanos) {
+        this.cpuNanos = cpuNanos;
+    }
+
+    /** The effort for a client's query. */
+    static Effort timed() {
+        return new Effort(THREADS::getCurrentThreadCpuTime);
+    }
+
+    /** The effort for the filter of an index, whose outcome is stored and must not depend on a clock. */
+    static Effort untimed() {
+        return new Effort(() -> 0);
+    }
 
     /** Counts comparisons, and refuses the query if there are too many. */
     void compare(int count) {
         comparisons += count;
         if (comparisons > MAX_COMPARISONS) {
-            throw new QueryException(
-                    "the selector needs more than " + MAX_COMPARISONS + " comparisons for one document");
+            throw new QueryException("the query needs more than " + MAX_COMPARISONS + " comparisons for one document");
         }
+        spend((long) count * STEPS_OF_COMPARISON);
     }
 
     /** Counts a step of a regular expression; returns false once the steps are used up. */
@@ -25,6 +63,36 @@ final class Effort {
             return false;
         }
         regexSteps++;
+        spend(1);
         return true;
+    }
+
+    /** Counts memory that is out of proportion to the query's text, and refuses the query if there is too much. */
+    void allocate(long count) {
+        bytes += count;
+        if (bytes > MAX_MEBIBYTES << 20) {
+            throw new QueryException("the paths and regular expressions of the query need more than " + MAX_MEBIBYTES
+                    + " MiB of memory");
+        }
+        spend(count);
+    }
+
+    int allocated() {
+        return (int) bytes;
+    }
+
+    private void spend(long steps) {
+        stepsSinceCheck += steps;
+        if (stepsSinceCheck < STEPS_BETWEEN_CHECKS) {
+            return;
+        }
+        stepsSinceCheck = 0;
+        long now = cpuNanos.getAsLong();
+        if (deadline == 0) {
+            deadline = now + MAX_TIME.toNanos();
+        } else if (now > deadline) {
+            throw new QueryException("the query needs more than " + MAX_TIME.toSeconds()
+                    + " s of CPU time for its own text or for one document");
+        }
     }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FieldPath(String text, List<String> parts) {
     private static final int MAX_LENGTH = 1_024;
+    private static final int BYTES_OF_PART = 56;
     private static final Pattern DOT = Pattern.compile("(?<!\\\\)\\.");
 
     static FieldPath of(String text) {
@@ -24,6 +25,13 @@ record FieldPath(String text, List<String> parts) {
                 parts.contains("")
                         ? List.of()
                         : parts.stream().map(part -> part.replace("\\", "")).toList());
+    }
+
+    /** Parses a path of a query. Many operators can share one long path in the text, and each gets a copy. */
+    static FieldPath of(String text, Effort effort) {
+        FieldPath path = of(text);
+        effort.allocate(2L * text.length() + (long) BYTES_OF_PART * path.parts.size());
+        return path;
     }
 
     static void requireShort(String text) {

@@ -14,7 +14,9 @@ record FieldRange(@Nullable Bound low, @Nullable Bound high) {
     /** The ranges of a selector by path. If conditions contradict each other, the first such field is the only one, as in CouchDB. */
     static Map<String, FieldRange> of(Selector selector) {
         Map<String, FieldRange> ranges = new TreeMap<>(Json::compareCodePoints);
+        Effort effort = Effort.timed();
         selector.conjuncts().forEach(condition -> {
+            effort.compare(1);
             FieldRange range = condition.negated() ? null : of(condition);
             if (range != null) {
                 ranges.merge(condition.path().text(), range, FieldRange::intersect);

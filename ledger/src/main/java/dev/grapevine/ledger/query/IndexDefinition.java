@@ -49,7 +49,7 @@ public final class IndexDefinition {
                 .map(FieldPath::of)
                 .toList();
         filterJson = index.byName().getOrDefault(FILTER, NO_FILTER);
-        filter = SelectorParser.parse(filterJson);
+        filter = SelectorParser.parse(filterJson, Effort.untimed());
         designDocument = withoutDesignPrefix(name(file, "ddoc", index));
         name = name(file, "name", index);
     }
@@ -177,7 +177,7 @@ public final class IndexDefinition {
     /** Whether a document passes the filter of a partial index. An error excludes the document, as in CouchDB. */
     public boolean admits(Document document) {
         try {
-            return filter.matches(document.fields(), new Effort());
+            return filter.matches(document.fields(), Effort.untimed());
         } catch (QueryException e) {
             return false;
         }

@@ -44,7 +44,7 @@ abstract class Matches implements AutoCloseable {
     final @Nullable Match test(KeyCursor at) {
         documentsRead++;
         Match candidate = new Match(at.key(), at.entry());
-        return selector.matches(candidate.document().fields(), new Effort()) ? candidate : null;
+        return selector.matches(candidate.document().fields(), Effort.timed()) ? candidate : null;
     }
 
     final long documentsRead() {

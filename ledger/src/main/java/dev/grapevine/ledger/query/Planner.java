@@ -160,6 +160,7 @@ final class Planner {
         columns.addAll(sort);
         if (sort.isEmpty()) {
             ranges.keySet().stream()
+                    .limit(SortOrder.MAX_FIELDS)
                     .filter(path ->
                             !columns.contains(path) && !path.equals(Document.ID) && query.selector.requires(path))
                     .findFirst()
@@ -169,7 +170,10 @@ final class Planner {
         boolean isNoGain = chosen != null
                 && (fixed.contains(Document.ID)
                         || narrowed <= leadingRanges(chosen).size());
-        if (isNoGain || columns.contains("") || !isUsable(List.copyOf(columns))) {
+        if (isNoGain
+                || columns.size() > SortOrder.MAX_FIELDS
+                || columns.contains("")
+                || !isUsable(List.copyOf(columns))) {
             return Optional.empty();
         }
         Json fields = new Json.Array(columns.stream().<Json>map(Json.Text::new).toList());

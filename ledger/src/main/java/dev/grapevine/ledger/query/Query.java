@@ -34,13 +34,13 @@ public final class Query {
     final boolean partitioned;
     final int heldBytes;
 
-    private Query(Json.Members query, String givenBookmark, int heldBytes) {
-        this.heldBytes = heldBytes;
+    private Query(Json.Members query, String givenBookmark, int parsedBytes) {
+        Effort effort = Effort.timed();
         Json selectorJson = query.get("selector");
         if (selectorJson == null) {
             throw QueryException.badRequest("missing_required_key", "Missing required key: selector");
         }
-        selector = SelectorParser.parse(selectorJson);
+        selector = SelectorParser.parse(selectorJson, effort);
         wantedIndex = wantedIndex(query.byName().getOrDefault("use_index", Json.Literal.NULL));
         bookmark = givenBookmark.isEmpty()
                 ? bookmark(query.byName().getOrDefault("bookmark", Json.Literal.NULL))
@@ -48,10 +48,11 @@ public final class Query {
         skip = skip(query.byName().getOrDefault("skip", new Json.Whole(0)));
         Json sortJson = query.get("sort");
         sort = sortJson == null ? SortOrder.NONE : SortOrder.parse(sortJson);
-        projection = query.get("fields") instanceof Json.Array fields ? Projection.parse(fields) : null;
+        projection = query.get("fields") instanceof Json.Array fields ? Projection.parse(fields, effort) : null;
         partitioned = query.get("partition") instanceof Json.Text name
                 && !name.value().isEmpty();
         checkOtherMembers(query);
+        heldBytes = parsedBytes + effort.allocated();
     }
 
     /**
@@ -83,7 +84,7 @@ public final class Query {
         return new Query(query, bookmark, memoryFor(text));
     }
 
-    /** The memory that parsing a text can take. */
+    /** The memory that parsing a text can take, apart from what {@link Effort#allocate} limits. */
     public static int memoryFor(ByteString text) {
         return Math.min(text.size(), MAX_BYTES) * GROWTH;
     }

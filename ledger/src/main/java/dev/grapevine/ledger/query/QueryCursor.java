@@ -34,6 +34,8 @@ public final class QueryCursor implements AutoCloseable {
     /** A page that continues at a bookmark leaves out its first match, whether or not that is still the bookmark's row. */
     private boolean dropsFirstMatch;
 
+    private boolean dropsOnlyBookmarkedRow;
+
     private long toSkip;
     /** The number of results at which the current batch ends. */
     private long endOfBatch;
@@ -77,6 +79,15 @@ public final class QueryCursor implements AutoCloseable {
         access = ordered.isEmpty() ? Access.SORTED_SCAN : accessOf(index, span);
     }
 
+    /**
+     * Has the page keep its first match if the bookmark's row has gone since the page before. CouchDB loses that match, so only a reader whose
+     * results are not endorsed may ask for this. Call it before the first search.
+     */
+    public QueryCursor withoutLoss() {
+        dropsOnlyBookmarkedRow = true;
+        return this;
+    }
+
     private static Access accessOf(IndexDefinition index, Span span) {
         if (!index.isPrimary()) {
             return Access.INDEX;
@@ -90,7 +101,7 @@ public final class QueryCursor implements AutoCloseable {
     }
 
     /**
-     * Searches for the next result until {@code timeIsUp}, which is asked after every document that is no result.
+     * Searches for the next result until {@code timeIsUp}, which is asked after every document.
      *
      * @return whether {@link #next} can now answer without a search
      */
@@ -103,7 +114,7 @@ public final class QueryCursor implements AutoCloseable {
             if (match != null) {
                 accept(match);
             }
-            if (upcoming == null && timeIsUp.getAsBoolean()) {
+            if (timeIsUp.getAsBoolean()) {
                 return false;
             }
         }
@@ -113,7 +124,10 @@ public final class QueryCursor implements AutoCloseable {
     private void accept(Match match) {
         if (dropsFirstMatch) {
             dropsFirstMatch = false;
-            return;
+            if (!dropsOnlyBookmarkedRow
+                    || Bookmark.decode(query.bookmark).id().equals(match.key().toStringUtf8())) {
+                return;
+            }
         }
         last = match;
         if (toSkip > 0) {

@@ -10,6 +10,10 @@ final class RegularExpression {
     /** PCRE limits a compiled pattern to 64 KiB. */
     private static final int MAX_LENGTH = 1 << 15;
 
+    /** About what a compiled pattern takes for each class, and for each character of the translation. One {@code \b} has eight classes. */
+    private static final long BYTES_OF_CLASS = 400;
+
+    private static final long BYTES_OF_CHARACTER = 4;
     private static final String UNICODE = "(*UTF8)";
 
     private final Pattern pattern;
@@ -21,11 +25,13 @@ final class RegularExpression {
     }
 
     /** @throws QueryException if PCRE refuses the expression, or if it uses a feature of PCRE that Java lacks */
-    static RegularExpression compile(String source) {
+    static RegularExpression compile(String source, Effort effort) {
         boolean onBytes = !source.startsWith(UNICODE);
         try {
             PcreTranslator.require(source.length() <= MAX_LENGTH);
             String java = PcreTranslator.translate(onBytes ? bytesOf(source) : source.substring(UNICODE.length()));
+            long classes = java.chars().filter(character -> character == '[').count();
+            effort.allocate(BYTES_OF_CLASS * (1 + classes) + BYTES_OF_CHARACTER * java.length());
             return new RegularExpression(Pattern.compile(java, Pattern.UNIX_LINES | Pattern.UNICODE_CASE), onBytes);
         } catch (PatternSyntaxException e) {
             throw SelectorParser.badArgument(Operator.REGEX, new Json.Text(source));

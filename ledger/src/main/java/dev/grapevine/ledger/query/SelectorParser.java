@@ -20,12 +20,15 @@ final class SelectorParser {
     /** CouchDB's name for the field that {@code $text} searches. */
     private static final String DEFAULT_FIELD = "$default";
 
+    private final Effort effort;
     private int operators;
 
-    private SelectorParser() {}
+    private SelectorParser(Effort effort) {
+        this.effort = effort;
+    }
 
     /** @throws QueryException if the selector is invalid */
-    static Selector parse(Json json) {
+    static Selector parse(Json json, Effort effort) {
         if (!(json instanceof Json.Members members)) {
             throw QueryException.badRequest(
                     "invalid_selector_json", "Selector must be a JSON object, not: " + ErlangText.raw(json));
@@ -33,7 +36,7 @@ final class SelectorParser {
         if (members.byName().isEmpty()) {
             return new Selector.Everything();
         }
-        Selector selector = pushNegations(new SelectorParser().explicit(json, "", Collation::compare), false);
+        Selector selector = pushNegations(new SelectorParser(effort).explicit(json, "", Collation::compare), false);
         if (selector instanceof Condition condition && condition.path().text().isEmpty()) {
             throw QueryException.badRequest("invalid_selector", "One or more conditions is missing a field name.");
         }
@@ -87,17 +90,17 @@ final class SelectorParser {
             case NOT -> new Selector.Not(explicit(argument, path, outer));
             case ELEM_MATCH, ALL_MATCH, KEY_MAP_MATCH ->
                 new Condition(
-                        FieldPath.of(path),
+                        FieldPath.of(path, effort),
                         operator,
                         argument,
                         ValueTests.inner(operator, explicit(argument, "", order)),
                         false);
             default ->
                 new Condition(
-                        FieldPath.of(operator == Operator.TEXT ? textField(argument, path) : path),
+                        FieldPath.of(operator == Operator.TEXT ? textField(argument, path) : path, effort),
                         operator,
                         argument,
-                        ValueTests.of(operator, argument, order),
+                        ValueTests.of(operator, argument, order, effort),
                         false);
         };
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 record SortOrder(List<String> paths, boolean descending) {
     static final SortOrder NONE = new SortOrder(List.of(), false);
 
-    private static final int MAX_FIELDS = 100;
+    static final int MAX_FIELDS = 100;
     private static final Json ASCENDING = new Json.Text("asc");
     private static final Json DESCENDING = new Json.Text("desc");
 

@@ -96,7 +96,7 @@ final class SortedScan extends Matches {
 
     @Override
     long heldBytes() {
-        return bytes;
+        return bytes + (pass == null ? 0 : pass.heldBytes());
     }
 
     @Override

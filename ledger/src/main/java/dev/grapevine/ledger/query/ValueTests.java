@@ -4,12 +4,12 @@ import dev.grapevine.ledger.document.Json;
 import dev.grapevine.ledger.document.JsonWriter;
 import java.math.BigInteger;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the operators ask of the value of a field. */
 final class ValueTests {
@@ -20,7 +20,7 @@ final class ValueTests {
     private ValueTests() {}
 
     /** The test of an operator whose argument is a value that the operator {@linkplain Operator#accepts accepts}. */
-    static BiPredicate<Json, Effort> of(Operator operator, Json argument, Comparator<Json> order) {
+    static BiPredicate<Json, Effort> of(Operator operator, Json argument, Comparator<Json> order, Effort parsing) {
         return switch (operator) {
             case EQ -> (value, effort) -> order.compare(value, argument) == 0;
             case NE -> (value, effort) -> order.compare(value, argument) != 0;
@@ -28,9 +28,9 @@ final class ValueTests {
             case LTE -> (value, effort) -> order.compare(value, argument) <= 0;
             case GT -> (value, effort) -> order.compare(value, argument) > 0;
             case GTE -> (value, effort) -> order.compare(value, argument) >= 0;
-            case IN -> in(elements(argument), order);
-            case NIN -> in(elements(argument), order).negate();
-            case ALL -> all(elements(argument));
+            case IN -> in(elements(argument), order, parsing);
+            case NIN -> in(elements(argument), order, parsing).negate();
+            case ALL -> all(elements(argument), parsing);
             case EXISTS -> (value, effort) -> argument == Json.Literal.TRUE;
             case TYPE ->
                 (value, effort) -> TYPES_BY_RANK.get(Collation.rank(value)).equals(text(argument));
@@ -40,7 +40,7 @@ final class ValueTests {
             case MOD ->
                 mod((Json.Whole) elements(argument).get(0), (Json.Whole)
                         elements(argument).get(1));
-            case REGEX -> regex(RegularExpression.compile(text(argument)));
+            case REGEX -> regex(RegularExpression.compile(text(argument), parsing));
             case BEGINS_WITH ->
                 (value, effort) -> value instanceof Json.Text text && beginsWith(text.value(), text(argument));
             case TEXT -> (value, effort) -> true;
@@ -71,6 +71,11 @@ final class ValueTests {
         return value instanceof Json.Array array ? array.elements() : List.of();
     }
 
+    /** Counts a comparison for each value as it is taken. */
+    private static Stream<Json> counted(List<Json> values, Effort effort) {
+        return values.stream().peek(value -> effort.compare(1));
+    }
+
     private static List<Json> names(Json value) {
         return value instanceof Json.Members members
                 ? members.byName().keySet().stream().<Json>map(Json.Text::new).toList()
@@ -82,32 +87,31 @@ final class ValueTests {
     }
 
     /** Of an array, one element has to be among the choices; the array as a whole is never compared. */
-    private static BiPredicate<Json, Effort> in(List<Json> choices, Comparator<Json> order) {
+    private static BiPredicate<Json, Effort> in(List<Json> choices, Comparator<Json> order, Effort parsing) {
         Set<Json> sorted = new TreeSet<>(order);
-        sorted.addAll(choices);
+        counted(choices, parsing).forEach(sorted::add);
         return (value, effort) -> {
             if (value instanceof Json.Array array) {
-                effort.compare(array.elements().size());
-                return array.elements().stream().anyMatch(sorted::contains);
+                return counted(array.elements(), effort).anyMatch(sorted::contains);
             }
             return sorted.contains(value);
         };
     }
 
     /** Elements have to be identical here, not only equal by the collation. */
-    private static BiPredicate<Json, Effort> all(List<Json> wanted) {
-        Set<Json> identical = new HashSet<>(wanted);
+    private static BiPredicate<Json, Effort> all(List<Json> wanted, Effort parsing) {
+        Set<Json> identical = counted(wanted, parsing).collect(Collectors.toSet());
         // This filter also keeps deeply nested elements away from hashCode, which recurses.
         Set<Json> similar = new TreeSet<>(Collation::compare);
-        similar.addAll(wanted);
+        counted(wanted, parsing).forEach(similar::add);
         return (value, effort) -> {
             if (wanted.isEmpty() || !(value instanceof Json.Array array)) {
                 return false;
             }
-            effort.compare(array.elements().size());
-            Set<Json> found =
-                    array.elements().stream().filter(similar::contains).collect(Collectors.toSet());
-            return found.containsAll(identical)
+            Set<Json> found = counted(array.elements(), effort)
+                    .filter(element -> similar.contains(element) && identical.contains(element))
+                    .collect(Collectors.toSet());
+            return found.size() == identical.size()
                     || (wanted.size() == 1
                             && similar.contains(array)
                             && JsonWriter.write(wanted.get(0)).equals(JsonWriter.write(array)));

@@ -14,6 +14,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +110,99 @@ class QueryTest {
             assertThat(cursor.next()).isTrue();
             assertThat(cursor.key().toStringUtf8()).isEqualTo("k2");
         }
+    }
+
+    @Test
+    void aSearchAlsoPausesAmongDocumentsThatAllMatch() {
+        Query query = Query.parse(json("{'selector':{}}"), "");
+        try (QueryCursor cursor = new QueryCursor(query, documents("{}", "{}", "{}"), 1_000, 0)) {
+            int pauses = 0;
+            while (!cursor.finishBatch(() -> true)) {
+                pauses++;
+            }
+
+            // The scan that stands in for the index reads each document once, and fetches each result once more.
+            assertThat(pauses).isGreaterThan(6);
+        }
+    }
+
+    @Test
+    void aSmallQueryThatWouldFillTheHeapIsRefused() {
+        String paths = "{'" + "w.".repeat(500) + "w':{'$or':[" + "1,".repeat(1_000) + "1]}}";
+        String expressions = "{'w':{'$or':[" + ("{'$regex':'" + "\\\\b".repeat(200) + "'},").repeat(20) + "1]}}";
+
+        for (String selector : List.of(paths, expressions)) {
+            assertThatThrownBy(() -> Query.parse(json("{'selector':" + selector + "}"), ""))
+                    .isInstanceOf(QueryException.class)
+                    .hasMessageContaining("need more than 8 MiB");
+        }
+    }
+
+    @Test
+    void aQueryIsChargedForItsCompiledExpressions() {
+        ByteString text = json("{'selector':{'w':{'$regex':'" + "\\\\b".repeat(200) + "'}}}");
+
+        assertThat(Query.parse(text, "").heldBytes).isGreaterThan(500_000);
+    }
+
+    @Test
+    void workThatIsWithinTheCountsIsRefusedOnceItHasTakenTooMuchTime() throws Exception {
+        AtomicLong seconds = new AtomicLong();
+        Supplier<Effort> slow = () -> new Effort(() -> TimeUnit.SECONDS.toNanos(seconds.incrementAndGet()));
+        String numbers = "[" + "0,".repeat(1_000) + "0]";
+        Json document = parse("{'w':" + numbers + ",'t':'" + "a".repeat(100) + "'}", JsonReader.Kind.VALUE);
+
+        for (String text : List.of(
+                "{'t':{'$regex':'a*a*a*b'}}",
+                "{'w':{'$in':[1]}}",
+                "{'w':{'$all':[1]}}",
+                "{'w':{'$elemMatch':{'$gt':1}}}")) {
+            Selector selector = SelectorParser.parse(parse(text, JsonReader.Kind.QUERY), slow.get());
+            assertThatThrownBy(() -> selector.matches(document, slow.get())).hasMessageContaining("3 s of CPU time");
+        }
+        Json choices = parse("{'w':{'$in':" + numbers + "}}", JsonReader.Kind.QUERY);
+        assertThatThrownBy(() -> SelectorParser.parse(choices, slow.get())).hasMessageContaining("3 s of CPU time");
+    }
+
+    @Test
+    void aPageBehindADeletedRowLosesItsFirstMatchOnlyIfItIsEndorsed() {
+        Query next = Query.parse(json("{'selector':{}}"), new Bookmark(new Json.Text("k0"), "k0").encode());
+        Documents unchanged = new MemoryDocuments(Map.of("k0", "{}", "k1", "{}", "k2", "{}"), List.of());
+        Documents changed = new MemoryDocuments(Map.of("k1", "{}", "k2", "{}"), List.of());
+
+        assertThat(firstKey(new QueryCursor(next, changed, 1_000, 0))).isEqualTo("k2");
+        assertThat(firstKey(new QueryCursor(next, changed, 1_000, 0).withoutLoss()))
+                .isEqualTo("k1");
+        assertThat(firstKey(new QueryCursor(next, unchanged, 1_000, 0).withoutLoss()))
+                .isEqualTo("k1");
+    }
+
+    private static String firstKey(QueryCursor cursor) {
+        try (cursor) {
+            assertThat(cursor.next()).isTrue();
+            return cursor.key().toStringUtf8();
+        }
+    }
+
+    @Test
+    void noIndexIsSuggestedThatHasTooManyFields() {
+        String selector = IntStream.range(0, 101)
+                .mapToObj(number -> "'w" + number + "':1")
+                .collect(Collectors.joining(","));
+        Query query = Query.parse(json("{'selector':{" + selector + "}}"), "");
+
+        try (QueryCursor cursor = new QueryCursor(query, documents(), 1_000, 0)) {
+            assertThat(cursor.execution().betterIndex()).isEmpty();
+        }
+    }
+
+    @Test
+    void aProjectionThatCopiesALargeObjectAgainAndAgainIsRefused() {
+        Documents large = documents("{'w':[" + "0,".repeat(10_000) + "0]}");
+        String query = "{'selector':{},'fields':['w'" + ",'w.1'".repeat(900) + "]}";
+
+        assertThatThrownBy(() -> MemoryDocuments.pages(large, query, 10))
+                .hasMessageContaining("comparisons for one document");
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The places where PCRE on bytes differs from Java's regular expressions. */
 class RegularExpressionTest {
     private static boolean finds(String pattern, String value) {
-        return RegularExpression.compile(pattern).isFoundIn(value, new Effort());
+        return RegularExpression.compile(pattern, Effort.untimed()).isFoundIn(value, Effort.untimed());
     }
 
     @ParameterizedTest
