@@ -118,7 +118,11 @@ public final class ChannelIndexes implements AutoCloseable {
     }
 
     void executed(Space space, QueryExecution execution) {
-        reports.report(space, execution);
+        if (catalog.of(space.namespace().toStringUtf8()).equals(IndexCatalog.Declaration.NONE)) {
+            reports.countForOtherChaincode(execution);
+        } else {
+            reports.report(space, execution);
+        }
     }
 
     /** The readers of a snapshot, given its private values without any index. */

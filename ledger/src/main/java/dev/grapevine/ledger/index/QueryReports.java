@@ -32,12 +32,21 @@ final class QueryReports {
         this.meters = meters;
     }
 
-    void report(Space space, QueryExecution execution) {
-        String chaincode = space.namespace().toStringUtf8();
+    /** Counts a query over a chaincode that does not run here. A client can make up any number of such names, so none becomes a label. */
+    void countForOtherChaincode(QueryExecution execution) {
+        count("_other", execution);
+    }
+
+    private void count(String chaincode, QueryExecution execution) {
         String access = execution.access().word();
         String[] labels = {"channel", channel.name(), "chaincode", chaincode, "access", access};
         meters.counter("ledger_queries", labels).increment();
         meters.counter("ledger_query_documents_read", labels).add(execution.documentsRead());
+    }
+
+    void report(Space space, QueryExecution execution) {
+        String chaincode = space.namespace().toStringUtf8();
+        count(chaincode, execution);
         String better = execution
                 .betterIndex()
                 .filter(text -> text.length() <= LONGEST_LOGGED)

@@ -11,9 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.query.Documents;
+import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.query.MemoryDocuments;
 import dev.grapevine.ledger.query.Query;
 import dev.grapevine.ledger.query.QueryCursor;
@@ -101,6 +103,19 @@ class IndexTest {
     }
 
     @Test
+    void aChaincodeNameThatAClientMakesUpGetsNoMetricOfItsOwn() {
+        peer.declare(BY_V);
+        execute(PUBLIC, "{'selector':{}}");
+        execute(Space.ofPublic("made-up"), "{'selector':{}}");
+        execute(Space.ofPublic("invented"), "{'selector':{}}");
+
+        assertThat(Stream.of("basic", "made-up", "_other")
+                        .map(chaincode -> peer.channel.meters.value(
+                                "ledger_queries", HandmadeChannel.NAME.name(), chaincode, "full_scan")))
+                .containsExactly(1.0, 0.0, 2.0);
+    }
+
+    @Test
     void aMomentFromBeforeABuildDoesNotReadTheEmptyIndex() {
         peer.channel.commit(peer.channel.propose(basic().write("a", value(2)).write("b", value(1))));
         try (LedgerMoment before = peer.moment()) {
@@ -172,6 +187,50 @@ class IndexTest {
             assertThatThrownBy(() -> keys(documents, SORTED)).hasMessageContaining("was purged");
             assertThat(keys(documents, "{'selector':{'v':{'$ne':2}}}")).containsExactly("kept");
         }
+    }
+
+    @Test
+    void aDayAfterAnExpiryNoFileHasTheKeyEvenIfItsIndexWasReplaced() throws IOException {
+        Space brief = PrivateDataChannel.space("short");
+        for (String definition : List.of(BY_V, BY_V.replace("['v']", "['v','_id']"))) {
+            List<IndexCatalog.Index> indexes =
+                    List.of(new IndexCatalog.Index("short", MemoryDocuments.index(definition)));
+            peer.indexes.catalog().declare("basic", new IndexCatalog.Declaration(1, "basic:00", 0, indexes));
+            peer.build();
+            peer.channel.write("short", set("marked-key", value(1)));
+            peer.channel.chain.run(RocksTables::flush);
+        }
+        assertThat(execute(brief, SORTED))
+                .extracting(QueryExecution::access, QueryExecution::results)
+                .containsExactly(Access.INDEX, 1L);
+
+        peer.channel.passUntil(peer.channel.height() + 5);
+        assertThat(filesWith(copyFromUtf8("marked-key"))).isNotEmpty();
+        close();
+        open();
+        peer.channel.pass(Duration.ofHours(24));
+
+        assertThat(filesWith(copyFromUtf8("marked-key"))).isEmpty();
+    }
+
+    @Test
+    void aBuildThatAReopeningInterruptsIsResumedByTheNextQuery() {
+        ChaincodeChanges many = basic();
+        IntStream.range(0, 1_500).forEach(number -> many.write("k" + number, value(number)));
+        peer.channel.commit(peer.channel.propose(many));
+        peer.channel.chain.sync();
+        peer.declare(BY_V);
+        peer.buildFor(4);
+
+        peer.channel.store.reopen(peer.channel.chain::reopen);
+
+        assertThat(execute(PUBLIC, SORTED))
+                .extracting(QueryExecution::access, QueryExecution::results)
+                .containsExactly(Access.SORTED_SCAN, 1_500L);
+        peer.build();
+        assertThat(execute(PUBLIC, SORTED))
+                .extracting(QueryExecution::access, QueryExecution::results)
+                .containsExactly(Access.INDEX, 1_500L);
     }
 
     private List<String> filesWith(ByteString bytes) throws IOException {
