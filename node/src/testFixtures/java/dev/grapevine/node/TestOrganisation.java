@@ -35,11 +35,18 @@ public record TestOrganisation(OrganisationMaterial material, Path folder) {
         return of(OrganisationSpec.orderers("Orderer", "orderer.example", 1), base);
     }
 
+    /** The same organisation with other keys. Calling {@link #peers} again would give the same keys, which follow from the name. */
+    public TestOrganisation underAnotherCa(Path base) throws IOException {
+        return of(material.spec(), base, material.spec().name().hashCode() + 1L);
+    }
+
     private static TestOrganisation of(OrganisationSpec spec, Path base) throws IOException {
-        OrganisationMaterial material = OrganisationMaterial.generate(
-                spec,
-                Validity.startingNow(Instant.now()),
-                new Random(spec.name().hashCode()));
+        return of(spec, base, spec.name().hashCode());
+    }
+
+    private static TestOrganisation of(OrganisationSpec spec, Path base, long seed) throws IOException {
+        OrganisationMaterial material =
+                OrganisationMaterial.generate(spec, Validity.startingNow(Instant.now()), new Random(seed));
         return new TestOrganisation(material, material.writeTo(base));
     }
 

@@ -90,7 +90,7 @@ class ExclusionTest {
     @Test
     void aPeerKeepsItsOwnIdentityWhileItsChannelDoesNotKnowItsCaYet() throws Exception {
         TestOrganisation underItsFirstCa =
-                TestOrganisation.peers("Org1", 1, Files.createDirectory(folder.resolve("earlier")));
+                network.org1.underAnotherCa(Files.createDirectory(folder.resolve("earlier")));
         GossipPeer peer = network.start(network.options(0, TestNetwork.freeAddress()));
 
         peer.join(network.genesis(CHANNEL, List.of(underItsFirstCa.asPeers())))

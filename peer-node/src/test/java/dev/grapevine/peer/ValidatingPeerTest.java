@@ -153,7 +153,7 @@ class ValidatingPeerTest {
     @Test
     void aPeerWhoseCaIsAddedAfterTheGenesisBlockListsItselfAndEndorsesForItsGateway() throws Exception {
         try (TestNetwork network = new TestNetwork(folder)) {
-            TestOrganisation newCa = TestOrganisation.peers("Org1", 1, Files.createDirectory(folder.resolve("new")));
+            TestOrganisation newCa = network.org1.underAnotherCa(Files.createDirectory(folder.resolve("new")));
             MemberMaterial node = newCa.material().nodes().get(0);
             SigningIdentity self = newCa.identity(node);
             Envelope definition = new DefinedChaincode(
