@@ -328,7 +328,7 @@ class PrivateDataOnPeersTest {
                 .containsOnly("peer10/ledgers/lab/chain", "peer11/ledgers/lab/chain");
         assertThat(member.storage().resolve("snapshots/completed/lab")).isNotEmptyDirectory();
         assertThat(disclosures.said)
-                .anyMatch(line -> line.contains("has purged the key with the hash"))
+                .anyMatch(line -> line.contains("removed the key with the hash"))
                 .noneMatch(line -> line.contains(MARK));
     }
 }
