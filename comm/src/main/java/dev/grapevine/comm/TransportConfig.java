@@ -14,6 +14,8 @@ import java.time.Duration;
  * @param serverKeepAliveTimeout for the answer ({@code peer.keepalive.timeout}, 20 s)
  * @param permittedKeepAlive the fastest keepalive we tolerate ({@code peer.keepalive.minInterval}, 60 s)
  * @param connectionTimeout for an inbound connection to finish its TLS handshake ({@code peer.connectiontimeout}, 5 s)
+ * @param incompleteRequestBytes the total size of requests that are still arriving, whose senders are not known yet
+ *     ({@code peer.limits.incompleteRequestBytes}, 32 MiB); it also limits the size of one request
  */
 public record TransportConfig(
         int maxMessageBytes,
@@ -22,7 +24,11 @@ public record TransportConfig(
         Duration serverKeepAlive,
         Duration serverKeepAliveTimeout,
         Duration permittedKeepAlive,
-        Duration connectionTimeout) {
+        Duration connectionTimeout,
+        int incompleteRequestBytes) {
+    public static final int DEFAULT_INCOMPLETE_REQUEST_BYTES = 32 << 20;
+
+    private static final int MIN_INCOMPLETE_REQUEST_BYTES = 4 << 20;
     private static final int SMALLEST_MESSAGE = 65_535;
 
     /** @throws IllegalArgumentException naming the key that is wrong */
@@ -34,6 +40,27 @@ public record TransportConfig(
         Check.positive("peer.keepalive.timeout", serverKeepAliveTimeout);
         Check.positive("peer.keepalive.minInterval", permittedKeepAlive);
         Check.positive("peer.connectiontimeout", connectionTimeout);
+        Check.atLeast("peer.limits.incompleteRequestBytes", incompleteRequestBytes, MIN_INCOMPLETE_REQUEST_BYTES);
+    }
+
+    /** Uses the default limit for incomplete requests. */
+    public TransportConfig(
+            int maxMessageBytes,
+            Duration clientKeepAlive,
+            Duration clientKeepAliveTimeout,
+            Duration serverKeepAlive,
+            Duration serverKeepAliveTimeout,
+            Duration permittedKeepAlive,
+            Duration connectionTimeout) {
+        this(
+                maxMessageBytes,
+                clientKeepAlive,
+                clientKeepAliveTimeout,
+                serverKeepAlive,
+                serverKeepAliveTimeout,
+                permittedKeepAlive,
+                connectionTimeout,
+                DEFAULT_INCOMPLETE_REQUEST_BYTES);
     }
 
     /** Fabric's defaults. */

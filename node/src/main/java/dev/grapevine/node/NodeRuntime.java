@@ -132,7 +132,8 @@ public final class NodeRuntime<P extends NodeParts> {
         FileDataStorage sharedData = new FileDataStorage(options.storage());
         calls.await(() -> member.shareData(sharedData));
         Admission admission = new Admission(
-                AdmissionLimits.ofProcess(), (from, why) -> loop.execute(() -> member.refused(from, why)));
+                AdmissionLimits.ofProcess(settings.comm().transport().incompleteRequestBytes()),
+                (from, why) -> loop.execute(() -> member.refused(from, why)));
         // The port is taken at once; whoever calls has to wait until there is something to answer with.
         admission.hold();
         GossipServer server =

@@ -1,6 +1,7 @@
 package dev.grapevine.comm.grpc;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.grapevine.comm.TransportConfig;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
@@ -18,7 +19,6 @@ import java.time.Duration;
 public record AdmissionLimits(
         int connections, long bytes, long unread, int introduction, Duration request, Duration idle) {
     private static final int CONNECTIONS = 1000;
-    private static final long BYTES = 32L << 20;
     private static final int INTRODUCTION = 64 << 10;
     /** Of what the process has; the rest is for peers, clients and ledgers. */
     private static final int SHARE = 4;
@@ -32,12 +32,17 @@ public record AdmissionLimits(
      * for an introduction, 30 s for a request, idle for a minute.
      */
     public static AdmissionLimits ofProcess() {
+        return ofProcess(TransportConfig.DEFAULT_INCOMPLETE_REQUEST_BYTES);
+    }
+
+    /** Returns the same limits with another size for incomplete requests, which still get no more than an eighth of the heap. */
+    public static AdmissionLimits ofProcess(long bytes) {
         long handles = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? system.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;
         return new AdmissionLimits(
                 (int) Math.max(1, Math.min(CONNECTIONS, handles / SHARE)),
-                Math.min(BYTES, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP),
+                Math.min(bytes, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP),
                 Runtime.getRuntime().maxMemory() / SHARE_OF_BUFFERS,
                 INTRODUCTION,
                 Duration.ofSeconds(30),

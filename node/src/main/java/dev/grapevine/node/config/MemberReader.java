@@ -91,7 +91,8 @@ record MemberReader(Settings settings) {
                 settings.duration("peer.keepalive.interval", fabric.serverKeepAlive()),
                 settings.duration("peer.keepalive.timeout", fabric.serverKeepAliveTimeout()),
                 settings.duration("peer.keepalive.minInterval", fabric.permittedKeepAlive()),
-                settings.duration("peer.connectiontimeout", fabric.connectionTimeout()));
+                settings.duration("peer.connectiontimeout", fabric.connectionTimeout()),
+                settings.size("peer.limits.incompleteRequestBytes", fabric.incompleteRequestBytes()));
     }
 
     private PushConfig push() {

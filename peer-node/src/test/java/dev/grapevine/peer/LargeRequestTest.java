@@ -1,0 +1,61 @@
+package dev.grapevine.peer;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.comm.CommConfig;
+import dev.grapevine.peer.config.CoreYaml;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A request of the size of a Java chaincode package with all its jars. */
+@Tag("system")
+class LargeRequestTest {
+    private static final SignedProposal MALFORMED = SignedProposal.newBuilder()
+            .setProposalBytes(ByteString.copyFrom(new byte[40 << 20]))
+            .build();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void reachesTheEndorserOnlyWhereTheLimitIsRaised() throws Exception {
+        try (TestNetwork network = new TestNetwork(directory)) {
+            Status raised = send(network, 0, Map.of("CORE_PEER_LIMITS_INCOMPLETEREQUESTBYTES", "120000000"));
+            assertThat(raised.getDescription()).contains("unmarshal");
+            assertThat(network.refusals("too-much-unfinished")).isZero();
+
+            assertThat(send(network, 1, Map.of()).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+            eventually(() -> assertThat(network.refusals("too-much-unfinished")).isPositive());
+        }
+    }
+
+    private Status send(TestNetwork network, int peer, Map<String, String> variables) throws Exception {
+        Files.createDirectories(directory.resolve("msp"));
+        Path file = Files.writeString(
+                directory.resolve("core.yaml"),
+                "peer: {address: 'peer0:7051', localMspId: Org1MSP, tls: {enabled: false}}");
+        CommConfig comm = CoreYaml.read(file, variables).settings().comm();
+        String address = TestNetwork.freeAddress();
+        network.start(network.options(peer, address).withSettings(settings -> settings.withComm(comm)));
+        ManagedChannel connection = network.connect(address);
+        try {
+            throw new AssertionError("The peer accepted a malformed proposal: "
+                    + EndorserGrpc.newBlockingStub(connection).processProposal(MALFORMED));
+        } catch (StatusRuntimeException e) {
+            return e.getStatus();
+        } finally {
+            connection.shutdownNow();
+        }
+    }
+}
