@@ -110,7 +110,8 @@ class IndexPropertyTest {
         KVRWSet late = set(writes(OURS, random));
         Height place = peer.channel.writeWithout("ours", late);
         Map<String, String> complete = Map.copyOf(model.get(OURS));
-        peer.channel.pass(Duration.ofMinutes(1));
+        // Queries of the collection fail until pullRetryThreshold, one minute, has passed.
+        peer.channel.pass(Duration.ofMinutes(2));
         late.getWritesList()
                 .forEach(write -> model.get(OURS)
                         .computeIfPresent(
