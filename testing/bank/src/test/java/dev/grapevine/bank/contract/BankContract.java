@@ -37,7 +37,7 @@ public final class BankContract {
         List<String> arguments = stub.getParameters();
         stub.setEvent(stub.getFunction(), new byte[0]);
         return switch (stub.getFunction()) {
-            case "open" -> open();
+            case "open" -> open(Integer.parseInt(arguments.get(0)), Integer.parseInt(arguments.get(1)));
             case "transfer" ->
                 transfer(
                         Book.valueOf(arguments.get(0)),
@@ -55,9 +55,9 @@ public final class BankContract {
         };
     }
 
-    private String open() {
+    private String open(int first, int end) {
         for (Book book : Book.values()) {
-            for (int account = 0; account < Book.ACCOUNTS; account++) {
+            for (int account = first; account < end; account++) {
                 write(book, key(account), Book.OPENING_BALANCE);
             }
         }

@@ -4,6 +4,7 @@ import dev.grapevine.bank.checks.Book;
 import dev.grapevine.bank.checks.Posting;
 import dev.grapevine.bank.contract.BankContract;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,17 @@ public record Call(String chaincode, List<String> words, List<Posting> postings)
     /** A call that changes no balance. */
     public static Call of(String chaincode, String... words) {
         return new Call(chaincode, List.of(words), List.of());
+    }
+
+    /** Opens a range of accounts in both books. */
+    static Call open(int first, int end) {
+        return new Call(
+                BankContract.BANK,
+                List.of("open", Integer.toString(first), Integer.toString(end)),
+                Stream.of(Book.values())
+                        .flatMap(book -> IntStream.range(first, end)
+                                .mapToObj(account -> new Posting(book, account, Book.OPENING_BALANCE)))
+                        .toList());
     }
 
     public static Call transfer(Book book, int from, int to, long amount) {

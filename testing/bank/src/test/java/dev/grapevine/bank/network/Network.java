@@ -2,8 +2,6 @@ package dev.grapevine.bank.network;
 
 import dev.grapevine.bank.checks.Book;
 import dev.grapevine.bank.checks.Journal;
-import dev.grapevine.bank.checks.Posting;
-import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.NodeRole;
@@ -14,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.client.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Network implements AutoCloseable {
     public static final ChannelId CHANNEL = new ChannelId("bank");
     static final String HOST = "127.0.0.1";
+    private static final int OPENED_AT_ONCE = 10;
 
     private final Path directory;
     private final Journal journal = new Journal();
@@ -76,16 +74,17 @@ public final class Network implements AutoCloseable {
         joined.add(peer);
     }
 
+    /** Each transaction opens only a few accounts, so that it stays within the chaincode's timeout on a slow machine. */
     private void openAccounts() {
-        List<Posting> postings = Stream.of(Book.values())
-                .flatMap(book -> IntStream.range(0, Book.ACCOUNTS)
-                        .mapToObj(account -> new Posting(book, account, Book.OPENING_BALANCE)))
-                .toList();
         Client client = joined.get(0).client();
-        Transaction opening = Await.result(
-                "endorsing the opening", () -> client.endorse(new Call(BankContract.BANK, List.of("open"), postings)));
-        long block = Await.result("committing the opening", () -> client.commit(opening));
-        Await.until("the accounts are open", () -> joined.stream().allMatch(peer -> peer.height() > block));
+        List<Transaction> openings = IntStream.iterate(
+                        0, first -> first < Book.ACCOUNTS, first -> first + OPENED_AT_ONCE)
+                .mapToObj(first -> Call.open(first, Math.min(first + OPENED_AT_ONCE, Book.ACCOUNTS)))
+                .map(call -> Await.result("endorsing an opening", () -> client.endorse(call)))
+                .toList();
+        Concurrently.forEach(openings, opening -> Await.success("committing an opening", () -> client.commit(opening)));
+        long height = orderer.height();
+        Await.until("the accounts are open", () -> joined.stream().allMatch(peer -> peer.height() >= height));
     }
 
     /**
