@@ -2,6 +2,7 @@ package dev.grapevine.bank.faults;
 
 import dev.grapevine.bank.checks.Book;
 import dev.grapevine.bank.contract.BankContract;
+import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Call;
 import dev.grapevine.bank.network.Client;
 import dev.grapevine.bank.network.Network;
@@ -9,6 +10,8 @@ import dev.grapevine.bank.network.Peer;
 import dev.grapevine.bank.operations.StateQuery;
 import dev.grapevine.cli.client.GatewayClient;
 import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -30,9 +33,10 @@ import org.hyperledger.fabric.protos.peer.EndorserGrpc;
  */
 public final class Burst implements Fault {
     private static final int REQUESTS = Peer.CONCURRENCY_LIMIT + 20;
+    private static final Duration TRANSMISSION = Duration.ofMillis(300);
 
     @Override
-    public void inject(Peer peer, RandomGenerator random) {
+    public void inject(Peer peer, RandomGenerator random) throws IOException, InterruptedException {
         String key = BankContract.key(random.nextInt(Book.ACCOUNTS));
         Call system =
                 Call.of(StateQuery.SYSTEM_CHAINCODE, "GetPrivateData", BankContract.BANK, BankContract.COLLECTION, key);
@@ -41,25 +45,32 @@ public final class Burst implements Fault {
         try (Client client = peer.connect()) {
             client.propose(system).join();
             send(
+                    peer,
                     client,
                     EndorserGrpc.getProcessProposalMethod(),
                     () -> client.sign(system).signed());
             send(
+                    peer,
                     client,
                     EndorserGrpc.getProcessProposalMethod(),
                     () -> client.sign(chaincode).signed());
-            send(client, GatewayGrpc.getEvaluateMethod(), () -> evaluation(client.sign(evaluated)));
+            send(peer, client, GatewayGrpc.getEvaluateMethod(), () -> evaluation(client.sign(evaluated)));
             // The streams stay open until the connection is closed.
-            send(client, DeliverGrpc.getDeliverFilteredMethod(), () -> subscription(client, peer.height() - 1));
+            send(peer, client, DeliverGrpc.getDeliverFilteredMethod(), () -> subscription(client, peer.height() - 1));
         }
     }
 
-    /** All requests are signed before the first is sent, so that they arrive together. */
-    private static <Q> void send(Client client, MethodDescriptor<Q, ?> method, Supplier<Q> request) {
+    /** The peer is frozen while the requests are sent. It then finds them all at once, however slow the client is. */
+    private static <Q, R> void send(Peer peer, Client client, MethodDescriptor<Q, R> method, Supplier<Q> request)
+            throws IOException, InterruptedException {
         List<Q> requests = Stream.generate(request).limit(REQUESTS).toList();
-        awaitAll(requests.stream()
-                .map(signed -> client.send(method, signed, Client.TIMEOUT))
-                .toList());
+        awaitAll(peer.frozen(() -> {
+            List<CompletableFuture<R>> calls = requests.stream()
+                    .map(signed -> client.send(method, signed, Client.TIMEOUT))
+                    .toList();
+            Await.pause(TRANSMISSION);
+            return calls;
+        }));
     }
 
     /** Waits until the calls have ended, whatever their outcome. */

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -227,8 +228,20 @@ public final class Peer implements AutoCloseable {
         process.limitFileSize(bytes);
     }
 
+    /** Stops the process, as a long GC pause would, while {@code meanwhile} runs. */
+    public <T> T frozen(Supplier<T> meanwhile) throws IOException, InterruptedException {
+        PeerProcess current = process;
+        current.signal("STOP");
+        try {
+            return meanwhile.get();
+        } finally {
+            current.signal("CONT");
+        }
+    }
+
+    /** Has the JVM write the stacks of its threads into the log. */
     void dumpThreads() throws IOException, InterruptedException {
-        process.dumpThreads();
+        process.signal("QUIT");
     }
 
     public PeerId id() {

@@ -112,10 +112,10 @@ final class PeerProcess {
         run("prlimit", "--pid=" + process.pid(), "--fsize=" + bytes + ":");
     }
 
-    /** Has the JVM write the stacks of its threads into the log. */
-    void dumpThreads() throws IOException, InterruptedException {
+    /** Sends a signal, unless the process has exited. */
+    void signal(String name) throws IOException, InterruptedException {
         if (process.isAlive()) {
-            run("sh", "-c", "kill -QUIT " + process.pid());
+            run("sh", "-c", "kill -" + name + " " + process.pid());
         }
     }
 
