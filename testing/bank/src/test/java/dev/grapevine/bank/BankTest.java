@@ -21,13 +21,14 @@ class BankTest {
 
     @Test
     void nothingForksHangsOrIsLost(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        List<Catalogue.Weighted> operations = Catalogue.operations().stream()
-                .filter(entry -> isWanted(entry.operation().name(), true))
-                .toList();
-        List<Fault> faults = Catalogue.faults().stream()
-                .filter(fault -> isWanted(fault.name(), fault.isAvailable()))
-                .toList();
-        try (Network network = new Network(directory)) {
+        try (Network network = new Network(directory, SEED % 2 != 0)) {
+            List<Catalogue.Weighted> operations = Catalogue.operations().stream()
+                    .filter(entry ->
+                            isWanted(entry.operation().name(), entry.operation().isAvailable(network)))
+                    .toList();
+            List<Fault> faults = Catalogue.faults().stream()
+                    .filter(fault -> isWanted(fault.name(), fault.isAvailable()))
+                    .toList();
             try {
                 new BankRun(network, operations, faults, SEED).run(TIME);
             } catch (AssertionError violation) {
@@ -44,7 +45,7 @@ class BankTest {
     private static boolean isWanted(String name, boolean available) {
         boolean wanted = available && !SKIPPED.matcher(name).matches();
         if (!wanted) {
-            System.out.println("bank: skipping " + name + (available ? "" : ", which this machine cannot inject"));
+            System.out.println("bank: skipping " + name + (available ? "" : ", which is not available in this run"));
         }
         return wanted;
     }

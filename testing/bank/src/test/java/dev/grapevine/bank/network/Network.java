@@ -25,6 +25,7 @@ public final class Network implements AutoCloseable {
     private static final int OPENED_AT_ONCE = 10;
 
     private final Path directory;
+    private final boolean couchDb;
     private final Journal journal = new Journal();
     private final List<Organisation> organisations;
     private final IssuedCertificate user;
@@ -37,7 +38,9 @@ public final class Network implements AutoCloseable {
     private @Nullable Orderer orderer;
     private int joiners;
 
-    public Network(Path directory) throws IOException {
+    /** @param couchDb whether the peers behave as with CouchDB, which adds rich queries and indexes */
+    public Network(Path directory, boolean couchDb) throws IOException {
+        this.couchDb = couchDb;
         this.directory = directory;
         Organisation first = new Organisation("Org1", directory);
         this.organisations = List.of(first, new Organisation("Org2", directory));
@@ -129,6 +132,10 @@ public final class Network implements AutoCloseable {
     /** The peers that have joined the channel, in the order of their launch. */
     public List<Peer> peers() {
         return launched.stream().filter(joined::contains).toList();
+    }
+
+    public boolean usesCouchDb() {
+        return couchDb;
     }
 
     public List<Organisation> organisations() {

@@ -66,7 +66,7 @@ public final class Peer implements AutoCloseable {
             requestStateInfoInterval: 1s
             state: {enabled: true, checkInterval: 2s}
           deliveryclient: {reConnectBackoffThreshold: 2s}
-        ledger: {state: {stateDatabase: CouchDB}}
+        ledger: {state: {stateDatabase: %11$s}}
         chaincode:
           executetimeout: %8$ds
           externalBuilders: [{name: teller, path: "%10$s"}]
@@ -122,7 +122,8 @@ public final class Peer implements AutoCloseable {
                         leader,
                         EXECUTE_TIMEOUT.toSeconds(),
                         operationsAddress,
-                        builder));
+                        builder,
+                        network.usesCouchDb() ? "CouchDB" : "goleveldb"));
         spawn();
     }
 

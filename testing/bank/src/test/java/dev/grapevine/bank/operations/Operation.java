@@ -1,5 +1,6 @@
 package dev.grapevine.bank.operations;
 
+import dev.grapevine.bank.network.Network;
 import dev.grapevine.bank.network.Peer;
 import java.util.random.RandomGenerator;
 
@@ -14,6 +15,11 @@ public interface Operation {
      * @throws Exception if the call has failed, which is allowed while faults last
      */
     void run(Peer peer, RandomGenerator random) throws Exception;
+
+    /** Whether the network is configured for the operation. */
+    default boolean isAvailable(Network network) {
+        return true;
+    }
 
     default String name() {
         return getClass().getSimpleName();

@@ -3,6 +3,7 @@ package dev.grapevine.bank.operations;
 import dev.grapevine.bank.checks.Book;
 import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.bank.network.Call;
+import dev.grapevine.bank.network.Network;
 import dev.grapevine.bank.network.Peer;
 import java.util.random.RandomGenerator;
 import org.hyperledger.fabric.client.GatewayException;
@@ -13,6 +14,11 @@ public record RichQuerySum(Book book) implements Operation {
     public void run(Peer peer, RandomGenerator random) throws GatewayException {
         RangeSum.duringTransfer(
                 peer, book, random, gate -> Call.of(BankContract.BANK, "statements", book.name(), gate));
+    }
+
+    @Override
+    public boolean isAvailable(Network network) {
+        return network.usesCouchDb();
     }
 
     @Override
