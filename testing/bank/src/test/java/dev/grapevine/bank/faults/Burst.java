@@ -26,13 +26,18 @@ import org.hyperledger.fabric.protos.orderer.SeekPosition;
 import org.hyperledger.fabric.protos.orderer.SeekSpecified;
 import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
 
 /**
  * Sends each service more requests at once than its concurrency limit, the peer's thread pools and the shim's pool can take. The peer may refuse
  * any of them, but it has to work again afterwards.
  */
 public final class Burst implements Fault {
-    private static final int REQUESTS = Peer.CONCURRENCY_LIMIT + 20;
+    private static final MethodDescriptor<SignedProposal, ProposalResponse> PROPOSE =
+            EndorserGrpc.getProcessProposalMethod();
+    private static final int EXCESS = 20;
+    private static final int REQUESTS = Peer.CONCURRENCY_LIMIT + EXCESS;
     private static final Duration TRANSMISSION = Duration.ofMillis(300);
 
     @Override
@@ -47,23 +52,26 @@ public final class Burst implements Fault {
             send(
                     peer,
                     client,
-                    EndorserGrpc.getProcessProposalMethod(),
+                    PROPOSE,
+                    Peer.ENDORSER_LIMIT + EXCESS,
                     () -> client.sign(system).signed());
+            send(peer, client, PROPOSE, REQUESTS, () -> client.sign(chaincode).signed());
+            send(peer, client, GatewayGrpc.getEvaluateMethod(), REQUESTS, () -> evaluation(client.sign(evaluated)));
+            // The streams stay open until the connection is closed.
             send(
                     peer,
                     client,
-                    EndorserGrpc.getProcessProposalMethod(),
-                    () -> client.sign(chaincode).signed());
-            send(peer, client, GatewayGrpc.getEvaluateMethod(), () -> evaluation(client.sign(evaluated)));
-            // The streams stay open until the connection is closed.
-            send(peer, client, DeliverGrpc.getDeliverFilteredMethod(), () -> subscription(client, peer.height() - 1));
+                    DeliverGrpc.getDeliverFilteredMethod(),
+                    REQUESTS,
+                    () -> subscription(client, peer.height() - 1));
         }
     }
 
     /** The peer is frozen while the requests are sent. It then finds them all at once, however slow the client is. */
-    private static <Q, R> void send(Peer peer, Client client, MethodDescriptor<Q, R> method, Supplier<Q> request)
+    private static <Q, R> void send(
+            Peer peer, Client client, MethodDescriptor<Q, R> method, int count, Supplier<Q> request)
             throws IOException, InterruptedException {
-        List<Q> requests = Stream.generate(request).limit(REQUESTS).toList();
+        List<Q> requests = Stream.generate(request).limit(count).toList();
         awaitAll(peer.frozen(() -> {
             List<CompletableFuture<R>> calls = requests.stream()
                     .map(signed -> client.send(method, signed, Client.TIMEOUT))

@@ -34,8 +34,11 @@ public final class Peer implements AutoCloseable {
     /** The value of {@code chaincode.executetimeout}. */
     public static final Duration EXECUTE_TIMEOUT = Duration.ofSeconds(4);
 
-    /** The concurrency limit of each service. It is above the number of the peer's threads, and low enough for a cheap burst to exceed it. */
+    /** The concurrency limit of the gateway and of Deliver. It is above the number of the peer's threads, and low enough for a cheap burst. */
     public static final int CONCURRENCY_LIMIT = 100;
+
+    /** The concurrency limit of the endorser. A peer reads requests in stages, so only several times as many as it has threads fill its pool. */
+    public static final int ENDORSER_LIMIT = 500;
 
     private static final String CORE_YAML = """
         peer:
@@ -52,7 +55,7 @@ public final class Peer implements AutoCloseable {
             key: {file: %4$s/tls/server.key}
             rootcert: {file: %4$s/tls/ca.crt}
           limits:
-            concurrency: {endorserService: %5$d, gatewayService: %5$d, deliverService: %5$d}
+            concurrency: {endorserService: %12$d, gatewayService: %5$d, deliverService: %5$d}
           gossip:
             bootstrap: %6$s
             externalEndpoint: %2$s
@@ -123,7 +126,8 @@ public final class Peer implements AutoCloseable {
                         EXECUTE_TIMEOUT.toSeconds(),
                         operationsAddress,
                         builder,
-                        network.usesCouchDb() ? "CouchDB" : "goleveldb"));
+                        network.usesCouchDb() ? "CouchDB" : "goleveldb",
+                        ENDORSER_LIMIT));
         spawn();
     }
 
