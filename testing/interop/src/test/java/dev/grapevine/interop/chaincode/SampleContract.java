@@ -40,6 +40,7 @@ final class SampleContract {
             case "recall" -> existing(call.get(SHARED, key), key);
             case "hide" -> hide(call, arguments.get(1), Integer.parseInt(arguments.get(2)));
             case "purge" -> purge(call, arguments.get(1));
+            case "documents" -> DocumentPrograms.run(call, arguments.subList(1, arguments.size()));
             default -> throw new IllegalArgumentException("there is no function " + arguments.get(0));
         };
     }

@@ -78,7 +78,8 @@ final class Simulation {
                 .build();
     }
 
-    private ByteString ask(ChaincodeMessage.Type type, MessageLite request) {
+    /** Sends a request and returns the payload of the response; throws the text of an error. */
+    ByteString ask(ChaincodeMessage.Type type, MessageLite request) {
         peer.accept(message(type, request).build());
         try {
             ChaincodeMessage answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
