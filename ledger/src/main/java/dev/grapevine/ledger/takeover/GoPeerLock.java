@@ -7,8 +7,9 @@ import com.sun.jna.Pointer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ public final class GoPeerLock implements AutoCloseable {
 
     private static final int EXCLUSIVE_WITHOUT_WAITING = 2 | 4;
 
-    private final List<Runnable> releases = new ArrayList<>();
+    private final Queue<Runnable> releases = new ConcurrentLinkedQueue<>();
 
     /** Another process holds a lock. */
     public static final class HeldException extends IOException {
@@ -50,8 +51,8 @@ public final class GoPeerLock implements AutoCloseable {
     private GoPeerLock() {}
 
     /**
-     * Takes the locks that exist below a {@code peer.fileSystemPath}. It creates no lock database, because a Go peer panics at one that it has not
-     * initialised itself.
+     * Takes the locks that exist below a {@code peer.fileSystemPath}. It creates no lock database, because those databases are the Go peer's to
+     * initialise.
      *
      * @throws HeldException if another process holds one
      * @throws IOException if one cannot be taken for another reason
@@ -92,8 +93,9 @@ public final class GoPeerLock implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        releases.forEach(Runnable::run);
-        releases.clear();
+    public void close() {
+        for (Runnable release = releases.poll(); release != null; release = releases.poll()) {
+            release.run();
+        }
     }
 }
