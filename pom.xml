@@ -152,7 +152,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin>
           <!-- Compares what the build uses with the checksums in dependencies-lock.json: of all plugins in this folder's, of all
-               libraries in those of simulation, cli and interop, which use whatever the others use. -->
+               libraries in those of simulation, cli, interop and bank, which use whatever the others use. -->
           <groupId>se.vandmo</groupId>
           <artifactId>dependency-lock-maven-plugin</artifactId>
           <version>1.3.2</version>

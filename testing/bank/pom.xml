@@ -14,6 +14,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <dependencyLock.skipLock>false</dependencyLock.skipLock>
   </properties>
 
   <dependencies>
@@ -30,4 +31,19 @@
     <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.11.0</version><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.62.0</version><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>se.vandmo</groupId>
+        <artifactId>dependency-lock-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>checksums</id>
+            <goals><goal>check</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -88,6 +88,7 @@ class PackagedCommandTest {
                         "dev.grapevine.node",
                         "dev.grapevine.privdata",
                         "dev.grapevine.chaincode",
+                        "dev.grapevine.docker",
                         "dev.grapevine.replication",
                         "dev.grapevine.services",
                         "dev.grapevine.orderer",

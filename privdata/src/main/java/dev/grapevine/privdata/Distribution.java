@@ -51,7 +51,7 @@ final class Distribution {
                     : Optional.of(new Rejection(
                             "too-few-copies",
                             "collection " + collection.getName() + " requires " + required
-                                    + " other peers to store the data, but only " + copies + " are available"));
+                                    + " other peers to store the data, but only " + copies + " can"));
         }
     }
 

@@ -59,7 +59,7 @@ class DistributionTest extends FetchingFixture {
         endorse(write("ours", 1, 2), write("other", 2, 2));
         pass(100);
 
-        assertThat(outcomes).singleElement().asString().contains("collection other requires 2", "and 1 can");
+        assertThat(outcomes).singleElement().asString().contains("collection other requires 2", "only 1 can");
         assertThat(network.peers).allMatch(peer -> peer.ledger.pushed.isEmpty());
     }
 
@@ -71,7 +71,7 @@ class DistributionTest extends FetchingFixture {
         endorse(write("ours", 2, 2), write("other", 1, 1));
         pass(10_000);
 
-        assertThat(outcomes).singleElement().asString().contains("collection ours requires 2", "and 1 can");
+        assertThat(outcomes).singleElement().asString().contains("collection ours requires 2", "only 1 can");
         assertThat(us.ledger.pushed).isEmpty();
     }
 }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,14 +146,18 @@ class PeerScriptTest {
         }
     }
 
+    /** Leaves out the tests' second logging provider, of which SLF4J would warn in plain text. */
+    private static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(":", -1))
+                .filter(entry -> !entry.contains("slf4j-nop"))
+                .collect(Collectors.joining(":"));
+    }
+
     private Path prepareGoPeer(int operations) throws IOException {
         script(
                 "opt/grapevine",
                 "exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' %s \"$@\""
-                        .formatted(
-                                System.getProperty("java.home"),
-                                System.getProperty("java.class.path"),
-                                Grapevine.class.getName()));
+                        .formatted(System.getProperty("java.home"), classPath(), Grapevine.class.getName()));
         RecordedNetwork.unpack("go-peer/crypto.zip", folder);
         RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
         Files.writeString(folder.resolve("core.yaml"), """

@@ -15,7 +15,7 @@ class PrometheusMetersTest {
         meters.gauge("gossip_state_height", "channel", "harbour").set(12);
 
         assertThat(meters.scrape()).isEqualTo("""
-            # HELP gossip_comm_messages_sent Messages handed to a stream.
+            # HELP gossip_comm_messages_sent Gossip messages sent.
             # TYPE gossip_comm_messages_sent counter
             gossip_comm_messages_sent 3
             # HELP gossip_state_height Ledger height of the channel after the last commit.
