@@ -29,7 +29,6 @@ import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -235,16 +234,10 @@ class IndexTest {
 
     private List<String> filesWith(ByteString bytes) throws IOException {
         peer.channel.chain.sync();
-        List<String> found = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (Files.readString(file, StandardCharsets.ISO_8859_1)
-                        .contains(bytes.toString(StandardCharsets.ISO_8859_1))) {
-                    found.add(file.getFileName().toString());
-                }
-            }
-        }
-        return found;
+        return DatabaseFiles.read(folder).entrySet().stream()
+                .filter(file -> file.getValue().contains(bytes.toString(StandardCharsets.ISO_8859_1)))
+                .map(file -> file.getKey().getFileName().toString())
+                .toList();
     }
 
     @Test
