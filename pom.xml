@@ -88,6 +88,7 @@
     <test.jvm.arguments>-Xmx1g -XX:+UseSerialGC -Dfile.encoding=UTF-8</test.jvm.arguments>
     <!-- Another folder leaves the tests out and keeps the fixtures, which the simulator needs. -->
     <tests.dir>src/test/java</tests.dir>
+    <test.jar.skipIfEmpty>true</test.jar.skipIfEmpty>
     <!-- The command is built in a folder of its own, since classes that no checker has seen must not count as built. -->
     <build.dir>target</build.dir>
   </properties>
@@ -222,7 +223,7 @@
             <id>test-fixtures</id>
             <goals><goal>test-jar</goal></goals>
             <configuration>
-              <skipIfEmpty>true</skipIfEmpty>
+              <skipIfEmpty>${test.jar.skipIfEmpty}</skipIfEmpty>
               <excludes><exclude>**/*Test.class</exclude><exclude>**/*Test$*.class</exclude></excludes>
             </configuration>
           </execution>
@@ -387,6 +388,8 @@
       <properties>
         <build.dir>target/command</build.dir>
         <tests.dir>none</tests.dir>
+        <!-- Maven resolves the test jars that a module depends on even if no tests are compiled. -->
+        <test.jar.skipIfEmpty>false</test.jar.skipIfEmpty>
         <skipTests>true</skipTests>
         <checkstyle.skip>true</checkstyle.skip>
         <spotless.check.skip>true</spotless.check.skip>
