@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * channel's state or the installed packages change. Safe from any thread.
  */
 public final class InvokableChaincodes implements ChannelDefinitions {
-    /** What has been looked up in one revision of a channel's state, with these packages. */
+    /** Caches the lookups in one revision of a channel's state, for one set of installed packages. */
     private static final class Cache {
         final Object revision;
         final LocalPackages local;

@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 
 /**
- * What chaincodes need of the peer that hosts them.
+ * Gives chaincodes the services of the peer that hosts them.
  *
  * @param self signs endorsements
  * @param storage the peer's directory

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * What the launches of all packages of a peer share.
+ * Holds the resources that the launches of all packages of a peer share.
  *
  * @param loop on which the state of packages changes
  * @param threads on which packages are read and launchers are called; each task gets a thread of its own

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * What a peer offers to the launchers whose chaincodes dial it.
+ * A peer offers these services to the launchers whose chaincodes dial it.
  *
  * @param threads gives each task a thread of its own
  * @param scratch a directory on the file system of the peer's data, which is emptied at every start

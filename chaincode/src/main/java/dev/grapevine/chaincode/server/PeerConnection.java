@@ -5,7 +5,7 @@ import dev.grapevine.proto.Endpoint;
 import java.util.Optional;
 
 /**
- * What a launched chaincode needs to reach its peer.
+ * A launched chaincode needs these settings to reach its peer.
  *
  * @param mspId the organisation of the peer
  * @param tls empty if the peer runs without TLS

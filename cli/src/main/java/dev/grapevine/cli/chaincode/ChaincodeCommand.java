@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         subcommands = {DeployCommand.class, ListCommand.class})
 public final class ChaincodeCommand {
-    /** What gateways say, among other occasions, when a chaincode is not defined. */
+    /** Gateways use this text when a chaincode is not defined, and for other failures too. */
     private static final Pattern NO_ENDORSERS = Pattern.compile(
             "No metadata was found for chaincode|no peers available to evaluate|failed to find any endorsing peers");
 

@@ -22,7 +22,7 @@ final class Deployment {
     private final LifecycleClient lifecycle;
     /** The committed definition. If there is none, it has the defaults and the sequence 0. */
     private final ApproveChaincodeDefinitionForMyOrgArgs committed;
-    /** What the organisation has approved for the next sequence. */
+    /** Describes the organisation's approval for the next sequence. */
     private final Optional<ApproveChaincodeDefinitionForMyOrgArgs> pending;
 
     private final ApproveChaincodeDefinitionForMyOrgArgs wanted;

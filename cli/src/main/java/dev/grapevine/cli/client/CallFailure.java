@@ -19,7 +19,7 @@ final class CallFailure {
     /** gRPC's words for a connection that ended before anything came. */
     private static final String CLOSED = "Network closed";
 
-    /** What peers and gateways put before a cause. */
+    /** Peers and gateways put this text before a cause. */
     private static final Pattern WRAPPERS =
             Pattern.compile("^(?:(?:error in simulation|failed to execute transaction \\w+"
                     + "|could not launch chaincode \\S+|connection to \\S+ failed|error sending|transaction returned with failure"
