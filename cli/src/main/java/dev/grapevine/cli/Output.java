@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Timer;
 import java.util.TimerTask;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -77,6 +80,12 @@ public final class Output {
             task.run();
             return true;
         });
+    }
+
+    /** Runs a task that reports its own progress, and prints the progress as {@link #during} does. */
+    public <T> T following(String initially, Function<Progress, T> task) {
+        AtomicReference<String> state = new AtomicReference<>(initially);
+        return during(state::get, () -> task.apply(state::set));
     }
 
     /** Writes a serialised message into a file. */

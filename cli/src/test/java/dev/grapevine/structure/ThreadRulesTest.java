@@ -74,7 +74,7 @@ class ThreadRulesTest {
                 Cluster.<init> DevelopmentOrderer.close FolderLock.take GossipMember.close GossipMember.create GossipServer.stop
                 NettyThreads.close NodeChannels.join NodeChannels.leaveNow NodeChannels.openAll NodeRuntime.build
                 OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close PeerParts.<init> SnapshotExport.close
-                SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close
+                SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close LedgerOperations.close
             They run on a control thread or a command's:
                 Doctor.bootstrapPeers Doctor.examine HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
             They run on a control thread, for one build or launch of a chaincode:

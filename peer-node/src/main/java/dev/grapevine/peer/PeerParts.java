@@ -27,6 +27,7 @@ import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.services.ChannelAccess;
+import dev.grapevine.services.admin.LedgerOperations;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Clock;
@@ -87,7 +88,9 @@ final class PeerParts implements NodeParts {
         PeerServices forClients = new PeerServices(
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
-        services = forClients.all(chaincodes, transport.tlsCertificateHash());
+        LedgerOperations operations = new LedgerOperations(new PeerOperations(channels.open()), resources.control());
+        runtime.atEnd(operations::close);
+        services = forClients.all(chaincodes, operations, transport.tlsCertificateHash());
     }
 
     private PeerPorts ports(ConfiguredTrust trust, GrpcTransport transport) {

@@ -28,6 +28,7 @@ import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.services.admin.AdminService;
+import dev.grapevine.services.admin.LedgerOperations;
 import dev.grapevine.services.admin.SnapshotService;
 import dev.grapevine.services.deliver.BlockEventService;
 import dev.grapevine.services.deliver.DeliverService;
@@ -91,7 +92,8 @@ record PeerServices(
     }
 
     /** @param tlsCertificateHash of the certificate that the peer's server presents */
-    List<ServerServiceDefinition> all(HostedChaincodes chaincodes, ByteString tlsCertificateHash) {
+    List<ServerServiceDefinition> all(
+            HostedChaincodes chaincodes, LedgerOperations operations, ByteString tlsCertificateHash) {
         ServiceSettings settings = options.services();
         ServedChannels channels = administration.open();
         VisiblePeers peers = new GossipedPeers(node, runtime.calls(), resources.services());
@@ -109,6 +111,7 @@ record PeerServices(
                 access,
                 peers,
                 chaincodes::statuses,
+                operations,
                 MemberAdmin.Uses.of(runtime, new Roster(node)),
                 new AdminGate.Binding(boundToTls, tlsCertificateHash),
                 access.clock(),

@@ -10,9 +10,11 @@ import dev.grapevine.proto.admin.ChallengeResponse;
 import dev.grapevine.proto.admin.ChannelStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.LeaveChannel;
+import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.MemberUse;
 import dev.grapevine.proto.admin.MemberWord;
 import dev.grapevine.proto.admin.MissingPrivateData;
+import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.PrivateDataUse;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SharedMapUse;
@@ -23,6 +25,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +50,24 @@ public record AdminClient(Connection connection) {
     public void rebuild(String channel, long from) {
         connection.call(() -> stub().rebuildLedger(signed(AdminRequest.newBuilder()
                 .setRebuildLedger(RebuildLedger.newBuilder().setChannel(channel).setFrom(from)))));
+    }
+
+    /** Runs an operation on the peer's ledgers and returns its result. There is no deadline, and the operation ends with the connection. */
+    public OperationReport operate(LedgerOperation.Builder wanted, Consumer<String> progress) {
+        return connection.call(() -> {
+            Iterator<OperationReport> reports = AdminGrpc.newBlockingStub(connection.channel())
+                    .runOperation(signed(AdminRequest.newBuilder().setLedgerOperation(wanted)));
+            while (reports.hasNext()) {
+                OperationReport report = reports.next();
+                if (!report.hasProgress()) {
+                    return report;
+                }
+                progress.accept(report.getProgress());
+            }
+            throw Status.INTERNAL
+                    .withDescription("the operation has ended without a result")
+                    .asRuntimeException();
+        });
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.grapevine.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Output;
+import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.admin.OperationReport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
@@ -46,6 +48,18 @@ public final class ConnectionOptions {
     public <T> T ask(Function<Connection, T> question) {
         try (Connection connection = caller.open(address)) {
             return output.during(() -> "waiting for " + address, () -> question.apply(connection));
+        } catch (CommandFailure failure) {
+            caller.checked();
+            throw failure;
+        }
+    }
+
+    /** Runs a long operation on the peer's ledgers, prints its progress on stderr, and returns its result. */
+    public OperationReport operate(LedgerOperation.Builder wanted) {
+        try (Connection connection = caller.open(address)) {
+            return output.following(
+                    "waiting for " + address,
+                    progress -> new AdminClient(connection).operate(wanted, progress::report));
         } catch (CommandFailure failure) {
             caller.checked();
             throw failure;

@@ -15,6 +15,7 @@ import dev.grapevine.proto.admin.CatchUp;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.MissingPrivateData;
+import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.services.AccessControl;
@@ -45,6 +46,7 @@ public final class AdminService extends MemberAdmin {
     private final AccessControl access;
     private final VisiblePeers peers;
     private final Function<ChannelId, List<ChaincodeStatus>> chaincodes;
+    private final LedgerOperations operations;
 
     /**
      * Serves administrators and readers.
@@ -58,6 +60,7 @@ public final class AdminService extends MemberAdmin {
             AccessControl access,
             VisiblePeers peers,
             Function<ChannelId, List<ChaincodeStatus>> chaincodes,
+            LedgerOperations operations,
             Uses uses,
             AdminGate.Binding binding,
             Clock clock,
@@ -71,6 +74,7 @@ public final class AdminService extends MemberAdmin {
         this.access = access;
         this.peers = peers;
         this.chaincodes = chaincodes;
+        this.operations = operations;
     }
 
     @Override
@@ -98,6 +102,12 @@ public final class AdminService extends MemberAdmin {
         } catch (IllegalStateException impossible) {
             refuse(client, Status.FAILED_PRECONDITION, String.valueOf(impossible.getMessage()));
         }
+    }
+
+    @Override
+    public void runOperation(SignedAdminRequest signed, StreamObserver<OperationReport> client) {
+        admit(signed, AdminRequest::hasLedgerOperation, "for an operation on the ledgers", client)
+                .ifPresent(request -> operations.run(request.getLedgerOperation(), client));
     }
 
     @Override

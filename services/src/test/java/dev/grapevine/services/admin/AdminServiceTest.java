@@ -9,11 +9,15 @@ import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.admin.AdminGrpc;
 import dev.grapevine.proto.admin.AdminRequest;
+import dev.grapevine.proto.admin.BackupRequest;
+import dev.grapevine.proto.admin.BackupResult;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChallengeRequest;
 import dev.grapevine.proto.admin.ChannelStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.LeaveChannel;
+import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.services.Loopback;
@@ -23,13 +27,16 @@ import dev.grapevine.state.CatchUpProgress;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -41,9 +48,17 @@ class AdminServiceTest {
     private static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
     private static final ByteString TLS_HASH = ByteString.copyFromUtf8("hash of the client's certificate");
     private static final ByteString NODE_HASH = ByteString.copyFromUtf8("hash of the node's certificate");
+    private static final OperationReport RESULT = OperationReport.newBuilder()
+            .setBackup(BackupResult.getDefaultInstance())
+            .build();
 
     @AutoClose
     private RecordedLedger ledger;
+
+    private volatile LedgerOperations.Work work = (wanted, progress) -> RESULT;
+
+    private final LedgerOperations operations =
+            new LedgerOperations((wanted, progress) -> work.run(wanted, progress), task -> new Thread(task).start());
 
     private Instant now = NOW;
     private Loopback loopback;
@@ -63,6 +78,7 @@ class AdminServiceTest {
                 ledger.peer,
                 ledger.peer,
                 channel -> List.of(ChaincodeStatus.newBuilder().setName("shop").build()),
+                operations,
                 new MemberAdmin.Uses(this::use, (wanted, mayStay, client) -> client.onCompleted()),
                 new AdminGate.Binding(true, certificateHash),
                 clock.withZone(ZoneOffset.UTC),
@@ -105,6 +121,77 @@ class AdminServiceTest {
         assertThatThrownBy(() -> node.useSharedMap(
                         request(each -> each.setSharedMapUse(put).setCreator(ByteString.copyFromUtf8("member")))))
                 .hasMessageContaining("PERMISSION_DENIED");
+    }
+
+    @Test
+    void anOperationReportsItsProgressAndThenItsResultToAdministratorsOnly() {
+        work = (wanted, progress) -> {
+            progress.report("half done");
+            return RESULT;
+        };
+
+        assertThat(operate("admin"))
+                .toIterable()
+                .containsExactly(
+                        OperationReport.newBuilder().setProgress("half done").build(), RESULT);
+        assertThatThrownBy(operate("member")::next).hasMessageContaining("PERMISSION_DENIED");
+    }
+
+    @Test
+    void aFailedOperationEndsWithItsCauseAndMakesRoomForTheNext() {
+        work = (wanted, progress) -> {
+            throw new IOException("No space left on device");
+        };
+        assertThatThrownBy(operate("admin")::next).hasMessage("FAILED_PRECONDITION: No space left on device");
+
+        work = (wanted, progress) -> RESULT;
+        assertThat(operate("admin").next()).isEqualTo(RESULT);
+    }
+
+    @Test
+    void aSecondOperationIsRefusedAndTheFirstEndsWhenThePeerStops() {
+        CompletableFuture<Void> ended = workUntilCancelled();
+        Iterator<OperationReport> first = operate("admin");
+        assertThat(first.next().getProgress()).isEqualTo("working");
+
+        assertThatThrownBy(operate("admin")::next)
+                .hasMessageContaining("FAILED_PRECONDITION: another operation is running on this peer: backup");
+
+        operations.close();
+        assertThat(ended).isDone();
+        assertThatThrownBy(() -> first.forEachRemaining(report -> {})).hasMessage("UNAVAILABLE: the peer is stopping");
+    }
+
+    @Test
+    void anOperationEndsWhenItsCallerDisconnects() {
+        CompletableFuture<Void> ended = workUntilCancelled();
+        assertThat(operate("admin").next().getProgress()).isEqualTo("working");
+
+        loopback.close();
+
+        assertThat(ended).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    private CompletableFuture<Void> workUntilCancelled() {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        work = (wanted, progress) -> {
+            try {
+                while (true) {
+                    progress.report("working");
+                    LockSupport.parkNanos(1_000_000);
+                }
+            } finally {
+                ended.complete(null);
+            }
+        };
+        return ended;
+    }
+
+    private Iterator<OperationReport> operate(String caller) {
+        return AdminGrpc.newBlockingStub(loopback.channel())
+                .runOperation(request(each -> each.setCreator(ByteString.copyFromUtf8(caller))
+                        .setLedgerOperation(
+                                LedgerOperation.newBuilder().setBackup(BackupRequest.getDefaultInstance()))));
     }
 
     @Test

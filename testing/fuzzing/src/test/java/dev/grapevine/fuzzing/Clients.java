@@ -13,12 +13,14 @@ import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.ChallengeRequest;
 import dev.grapevine.proto.admin.ChallengeResponse;
 import dev.grapevine.proto.admin.LeaveChannel;
+import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.MemoryChain;
 import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.admin.AdminService;
+import dev.grapevine.services.admin.LedgerOperations;
 import dev.grapevine.services.deliver.BlockEventService;
 import dev.grapevine.services.deliver.DeliverService;
 import dev.grapevine.services.discovery.DiscoveryService;
@@ -219,6 +221,7 @@ final class Clients {
                 CHANNEL,
                 NOBODY,
                 channel -> List.of(),
+                new LedgerOperations((wanted, progress) -> OperationReport.getDefaultInstance(), Runnable::run),
                 new MemberAdmin.Uses(
                         wanted -> CompletableFuture.completedFuture(Map.of()), (wanted, mayStay, client) -> {}),
                 new AdminGate.Binding(false, ByteString.EMPTY),

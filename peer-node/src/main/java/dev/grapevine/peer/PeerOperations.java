@@ -1,0 +1,16 @@
+package dev.grapevine.peer;
+
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.admin.LedgerOperations;
+import java.io.IOException;
+
+/** Passes each long operation that an administrator requests to the code that carries it out. */
+record PeerOperations(ServedChannels channels) implements LedgerOperations.Work {
+    @Override
+    public OperationReport run(LedgerOperation wanted, Progress progress) throws IOException {
+        throw new IllegalArgumentException("this peer does not know the operation; upgrade it");
+    }
+}
