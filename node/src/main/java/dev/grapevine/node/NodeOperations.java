@@ -1,6 +1,7 @@
 package dev.grapevine.node;
 
 import dev.grapevine.node.config.OperationsSettings;
+import dev.grapevine.node.health.LastingFailures;
 import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.operations.LogSpec;
@@ -33,7 +34,7 @@ public final class NodeOperations {
 
     /**
      * Serves a node that may still be starting, for deployments that use {@code /healthz} as a liveness probe, as Fabric's do. That route then
-     * fails only if a restart would help, and {@code /readyz} has the other checks.
+     * answers at once and fails only if a restart would help, and {@code /readyz} has the other checks.
      *
      * @param started what {@link GossipMember#start} has returned
      */
@@ -52,7 +53,8 @@ public final class NodeOperations {
                 version,
                 meters,
                 logging,
-                pages -> pages.addCheck("/healthz", node::liveness).addCheck("/readyz", node::health));
+                pages -> pages.addCheck("/healthz", new LastingFailures(node::liveness, System::nanoTime))
+                        .addCheck("/readyz", node::health));
     }
 
     private static Optional<OperationsEndpoint> start(

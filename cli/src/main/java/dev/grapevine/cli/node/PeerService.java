@@ -19,12 +19,15 @@ import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +37,12 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
+
+    /**
+     * Scripts call a peer as soon as {@code /healthz} answers, so the endpoint waits for the peer's start. Liveness probes restart a container
+     * after 15 s of silence, so it waits only until the process has this age.
+     */
+    private static final Duration LATEST_PROBE = Duration.ofSeconds(8);
 
     private final PeerConfiguration configuration;
     private final NodeResources resources;
@@ -53,7 +62,7 @@ final class PeerService implements AutoCloseable {
     enum Probes {
         /** The endpoint opens once the peer runs, and {@code /healthz} reports everything that an operator should act on. */
         GRAPEVINE,
-        /** The endpoint opens at once, and {@code /healthz} is a liveness probe. */
+        /** The endpoint opens even during a long start, and {@code /healthz} is a liveness probe. */
         FABRIC
     }
 
@@ -90,6 +99,9 @@ final class PeerService implements AutoCloseable {
         NodeConfiguration node = configuration.node();
         CompletableFuture<Void> started = peer.start();
         if (probes == Probes.FABRIC) {
+            long left = LATEST_PROBE.toMillis()
+                    - ManagementFactory.getRuntimeMXBean().getUptime();
+            started.copy().completeOnTimeout(null, left, TimeUnit.MILLISECONDS).join();
             operations = NodeOperations.startEarly(
                     node.operations(), peer, started, BuildVersion.current(), meters, logging);
         }
