@@ -6,6 +6,7 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.metrics.JvmMeters;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +36,8 @@ final class ForegroundPeer {
         if (devMode) {
             environment.put("CORE_CHAINCODE_MODE", "dev");
         }
-        PeerConfiguration configuration = NodeCommand.read(coreYaml, environment);
+        PeerConfiguration configuration = NodeCommand.read(
+                coreYaml, environment, probes == PeerService.Probes.FABRIC ? CoreYaml::readAsFabric : CoreYaml::read);
         PrometheusMeters meters = new PrometheusMeters();
         JvmMeters.register(meters);
         meters.gauge("fabric_version", "version", PeerProgram.FABRIC_VERSION).set(1);

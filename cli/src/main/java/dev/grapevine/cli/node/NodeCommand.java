@@ -75,8 +75,17 @@ public final class NodeCommand {
     }
 
     static PeerConfiguration read(Path file, Map<String, String> environment) {
+        return read(file, environment, CoreYaml::read);
+    }
+
+    /** One of the ways to read a configuration. */
+    interface Reader<T> {
+        T read(Path file, Map<String, String> environment) throws IOException, ConfigurationException;
+    }
+
+    static <T> T read(Path file, Map<String, String> environment, Reader<T> reader) {
         try {
-            return CoreYaml.read(file, environment);
+            return reader.read(file, environment);
         } catch (IOException e) {
             throw new CommandFailure("cannot read", file, e);
         } catch (ConfigurationException e) {

@@ -4,6 +4,7 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.StoppedPeer;
+import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -113,7 +114,8 @@ final class PeerNodeCommands implements Runnable {
     private static void change(StoppedPeer.Operation operation) {
         NodeCommand.activate(new LogbackLevels());
         try {
-            StoppedPeer.change(PeerOptions.of(NodeCommand.read(coreYaml(), System.getenv())), operation);
+            StoppedPeer.change(
+                    PeerOptions.of(NodeCommand.read(coreYaml(), System.getenv(), CoreYaml::readAsFabric)), operation);
         } catch (IOException | UncheckedIOException | IllegalArgumentException | LedgerException e) {
             throw new CommandFailure(Printable.reason(e));
         }

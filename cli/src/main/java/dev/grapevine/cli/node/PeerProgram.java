@@ -109,6 +109,9 @@ public final class PeerProgram implements Runnable {
                  Grapevine: %s
                  Java version: %s
                  OS/Arch: %s/%s
+                 Chaincode:
+                  Base Docker Label: org.hyperledger.fabric
+                  Docker Namespace: hyperledger
 
                 """,
                 FABRIC_VERSION,

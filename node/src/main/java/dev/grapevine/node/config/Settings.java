@@ -87,8 +87,18 @@ public final class Settings {
     }
 
     /** What the log says once the reading has ended: values that can be used and are probably not meant so. */
-    List<String> warnings() {
+    public List<String> warnings() {
         return warnings.stream().distinct().toList();
+    }
+
+    public void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    /** Ends the reading of a file, and returns its faults. */
+    public List<String> faults() {
+        noteSlips();
+        return faults.stream().distinct().toList();
     }
 
     /**
@@ -97,11 +107,10 @@ public final class Settings {
      * @throws ConfigurationException if there are faults, with all of them
      */
     public void requireNoFaults() throws ConfigurationException {
-        noteSlips();
+        List<String> found = faults();
         warnings().forEach(LOG::warn);
-        if (!faults.isEmpty()) {
-            throw new ConfigurationException(
-                    source.toString(), faults.stream().distinct().toList());
+        if (!found.isEmpty()) {
+            throw new ConfigurationException(source.toString(), found);
         }
     }
 

@@ -34,7 +34,22 @@ public final class CoreYaml {
      */
     public static PeerConfiguration read(Path file, Map<String, String> environment)
             throws IOException, ConfigurationException {
-        Settings settings = Settings.read(file, environment);
+        return read(file, Settings.read(file, environment), environment);
+    }
+
+    /**
+     * Reads a configuration as {@link #read(Path, Map)} does, for a peer that stands in for a Go peer: absent keys have Fabric's defaults even
+     * where Grapevine's differ.
+     */
+    public static PeerConfiguration readAsFabric(Path file, Map<String, String> environment)
+            throws IOException, ConfigurationException {
+        GoPeerSettings goPeer = GoPeerSettings.read(file, environment);
+        goPeer.plugins().forEach(plugin -> LOG.warn("Ignoring a plugin, which Grapevine cannot load: {}", plugin));
+        return read(file, goPeer.settings(), environment);
+    }
+
+    private static PeerConfiguration read(Path file, Settings settings, Map<String, String> environment)
+            throws ConfigurationException {
         KeyCatalogue catalogue = KeyCatalogue.load();
         List<String> ignored = catalogue.ignored(settings.keys(), environment.keySet());
         List<String> unknown = catalogue.unknown(settings.keys(), environment.keySet());

@@ -66,6 +66,10 @@ record LaunchReader(Settings settings) {
             given.forEach((key, value) -> fields.put(String.valueOf(key), value));
         }
         Object propagated = fields.get("propagateEnvironment");
+        if (propagated == null || propagated.equals(List.of())) {
+            // Fabric still reads the name that this list had in v2.0.
+            propagated = fields.get("environmentWhitelist");
+        }
         return new ExternalBuilder(
                 required(fields, "name"),
                 Path.of(required(fields, "path")),

@@ -1,0 +1,131 @@
+package dev.grapevine.peer.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.node.config.KeyCatalogue;
+import dev.grapevine.node.config.YamlTree;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The meaning of a configuration under {@code peer node start}. */
+class GoPeerSettingsTest {
+    private static final Path IMAGE = Path.of("../config/peer-image/core.yaml");
+    private static final String LEAST = "peer: {address: 'peer0:7051', localMspId: Org1MSP, mspConfigPath: .}\n";
+
+    @TempDir
+    private Path folder;
+
+    private Path file(String text) throws Exception {
+        return Files.writeString(folder.resolve("core.yaml"), text);
+    }
+
+    @Test
+    void absentKeysHaveFabricsDefaults() throws Exception {
+        PeerConfiguration read = CoreYaml.readAsFabric(file(LEAST), Map.of());
+
+        assertThat(read.node().tls()).isEmpty();
+        assertThat(read.settings().privateData().purgedKeyAuditLogging()).isTrue();
+        assertThat(read.settings().privateData().reconciliationEnabled()).isFalse();
+        assertThat(read.services().discoveryEnabled()).isFalse();
+        assertThat(read.services().gateway().concurrency()).isEqualTo(Integer.MAX_VALUE);
+        assertThat(read.services().chaincode().queryResults()).isEqualTo(10_000);
+        assertThat(read.services().chaincode().startTimeout()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(read.services().couchDb().cacheSize()).isZero();
+    }
+
+    @Test
+    void grapevinesOwnCommandKeepsItsDefaults() throws Exception {
+        PeerConfiguration read = CoreYaml.read(file(LEAST), Map.of("CORE_PEER_TLS_ENABLED", "false"));
+
+        assertThat(read.settings().privateData().purgedKeyAuditLogging()).isFalse();
+        assertThat(read.services().discoveryEnabled()).isTrue();
+    }
+
+    @Test
+    void theFileAndVariablesOverrideThoseDefaults() throws Exception {
+        PeerConfiguration read = CoreYaml.readAsFabric(
+                file(LEAST + "ledger: {pvtdatastore: {purgedkeyauditlogging: false}}"),
+                Map.of("CORE_PEER_DISCOVERY_ENABLED", "true"));
+
+        assertThat(read.settings().privateData().purgedKeyAuditLogging()).isFalse();
+        assertThat(read.services().discoveryEnabled()).isTrue();
+    }
+
+    @Test
+    void theManualNamesEveryDefaultThatDiffers() throws Exception {
+        String manual = Files.readString(Path.of("../docs/configuration.md"));
+
+        assertThat(manual.substring(0, manual.indexOf("## Keys"))).contains(GoPeerSettings.DEFAULTS.keySet());
+        assertThat(KeyCatalogue.load().entries())
+                .filteredOn(key -> GoPeerSettings.DEFAULTS.containsKey(key.name()))
+                .hasSize(GoPeerSettings.DEFAULTS.size())
+                .allMatch(key -> key.treatment() == KeyCatalogue.Treatment.DIFFERENT);
+    }
+
+    @Test
+    void onlyFabricsSpellingSelectsCouchDb() throws Exception {
+        Path file = file(LEAST + "ledger: {state: {stateDatabase: CouchDB}}");
+        GoPeerSettings misspelt = GoPeerSettings.read(file, Map.of("CORE_LEDGER_STATE_STATEDATABASE", "couchdb"));
+
+        assertThat(misspelt.configuration().services().stateDatabase()).isEqualTo(StateDatabase.LEVELDB);
+        assertThat(misspelt.settings().warnings()).singleElement().asString().contains("selects LevelDB");
+        assertThat(CoreYaml.readAsFabric(file, Map.of()).services().stateDatabase())
+                .isEqualTo(StateDatabase.COUCHDB);
+    }
+
+    @Test
+    void buildersMayListTheirVariablesUnderTheNameOfFabric20() throws Exception {
+        String builders = "[{name: old, path: /opt/old, environmentWhitelist: [GOPROXY]}]";
+        PeerConfiguration read =
+                CoreYaml.readAsFabric(file(LEAST), Map.of("CORE_CHAINCODE_EXTERNALBUILDERS", builders));
+
+        assertThat(read.services().chaincode().launch().builders().get(0).propagateEnvironment())
+                .containsExactly("GOPROXY");
+    }
+
+    @Test
+    void findsEveryKindOfPlugin() throws Exception {
+        Path file = file("""
+            peer:
+              handlers:
+                authFilters: [{name: DefaultAuth}, {name: Mine}]
+                decorators: [{library: /opt/decorator.so}]
+                endorsers: {escc: {name: DefaultEndorsement, library: }}
+                validators: {vscc: {name: DefaultValidation, library: /opt/vscc.so}}
+            """);
+
+        assertThat(GoPeerSettings.read(file, Map.of()).plugins())
+                .containsExactly(
+                        "peer.handlers.authFilters names Mine",
+                        "peer.handlers.decorators names /opt/decorator.so",
+                        "peer.handlers.validators.vscc.library names /opt/vscc.so");
+    }
+
+    @Test
+    void theImagesFileNeedsOnlyVariablesAndAnMspBesideIt() throws Exception {
+        Path file = Files.copy(IMAGE, folder.resolve("core.yaml"));
+        Files.createDirectory(folder.resolve("msp"));
+        Map<String, String> variables = Map.of("CORE_PEER_ADDRESS", "peer0:7051");
+
+        PeerConfiguration read = CoreYaml.readAsFabric(file, variables);
+
+        assertThat(read.unknownKeys()).isEmpty();
+        assertThat(read.settings().election().orgLeader()).isTrue();
+        assertThat(GoPeerSettings.read(file, variables).plugins()).isEmpty();
+        assertThat(Files.readAllLines(file)).as("scripts edit this line").containsOnlyOnce("  externalBuilders:");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "fabric.sampleconfig", matches = ".*3\\.1.*")
+    void theImagesFileHasTheValuesOfFabricsSample() throws Exception {
+        Path sample = Path.of(System.getProperty("fabric.sampleconfig"), "core.yaml");
+
+        assertThat(YamlTree.read(IMAGE)).containsExactlyEntriesOf(YamlTree.read(sample));
+    }
+}
