@@ -48,23 +48,22 @@ final class MembershipTracker {
         offline.removeAll(now);
         last = now;
         known.set(now.size());
-        if (!online.isEmpty() || !offline.isEmpty()) {
-            // The words are Fabric's, because deployment tools wait for them.
-            LOG.info(
-                    "Membership view has changed. {}{}peers={} channel={}",
-                    told("offline", offline, before),
-                    told("online", online, peers),
-                    now.size(),
-                    channel);
-        }
+        log("offline", offline, before);
+        log("online", online, peers);
     }
 
-    private static String told(String how, Set<PkiId> changed, List<NetworkMember> members) {
-        return changed.isEmpty()
-                ? ""
-                : members.stream()
-                        .filter(member -> changed.contains(member.pkiId()))
-                        .map(member -> "[" + member.preferredEndpoint() + " " + member.pkiId() + "]")
-                        .collect(Collectors.joining(" ", "peers went " + how + ": [", "], "));
+    /** The words are Fabric's, because deployment tools wait for them. Each direction has its own line, so that both begin as those tools expect. */
+    private void log(String direction, Set<PkiId> changed, List<NetworkMember> members) {
+        if (!changed.isEmpty()) {
+            LOG.info(
+                    "Membership view has changed. peers went {}: [{}], peers={} channel={}",
+                    direction,
+                    members.stream()
+                            .filter(member -> changed.contains(member.pkiId()))
+                            .map(member -> "[" + member.preferredEndpoint() + " " + member.pkiId() + "]")
+                            .collect(Collectors.joining(" ")),
+                    last.size(),
+                    channel);
+        }
     }
 }

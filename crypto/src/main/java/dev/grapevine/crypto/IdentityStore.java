@@ -150,6 +150,11 @@ public final class IdentityStore {
         });
     }
 
+    /** Removes the identities whose certificates have expired, and returns their PKI-IDs. */
+    public List<PkiId> purgeExpired(Instant now) {
+        return removeIf(entry -> entry.identity.notAfter().isBefore(now));
+    }
+
     /** Removes the identities that have expired or were unused for {@link #UNUSED_AFTER}, and returns their PKI-IDs. */
     public List<PkiId> purge(Instant now) {
         return removeIf(entry -> entry.identity.notAfter().isBefore(now)

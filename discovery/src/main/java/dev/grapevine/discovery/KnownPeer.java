@@ -23,6 +23,7 @@ final class KnownPeer {
     private Presence presence;
     private long news;
     private boolean pushed;
+    private boolean spared;
 
     KnownPeer(
             Alive first,
@@ -82,6 +83,7 @@ final class KnownPeer {
         presence = next;
         news = now;
         pushed = false;
+        spared = false;
     }
 
     /** Alive messages up to this time are no news any more. */
@@ -103,6 +105,13 @@ final class KnownPeer {
     /** Whether the last message, learned otherwise, has yet to be passed on when it comes in by push. */
     boolean isUnpushedCopy(Alive alive) {
         return isAlive() && !pushed && alive.saysTheSameAs(last);
+    }
+
+    /** Notes that a sweep has left this dead peer in the table, and tells whether that is the first time since its last news. */
+    boolean spare() {
+        boolean first = !spared;
+        spared = true;
+        return first;
     }
 
     void markPushed() {

@@ -4,6 +4,7 @@ import dev.grapevine.discovery.KnownPeer.Presence;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.Timestamp;
 import java.time.Duration;
@@ -15,6 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The one table of peers: Fabric's seven maps and its alive store in one, so that a peer cannot be in none or two of them.
@@ -23,6 +26,8 @@ import java.util.stream.Stream;
 final class MembershipTable {
     /** Peers remembered at most, the forgotten included, in shares of the organisations; strangers beyond that are turned away. */
     static final int CAPACITY = 20_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(MembershipTable.class);
 
     private final NodePorts ports;
     private final MembershipListener listener;
@@ -191,15 +196,32 @@ final class MembershipTable {
         }
         long now = ports.scheduler().nanoTime();
         with(Presence.DEAD)
-                .filter(peer -> peer.silence(now) > memory.toNanos() && !kept.test(peer.member()))
+                .filter(peer -> peer.silence(now) > memory.toNanos())
                 .toList()
-                .forEach(peer -> end(peer, Presence.FORGOTTEN));
+                .forEach(peer -> expire(peer, kept.test(peer.member())));
         List<KnownPeer> gone = peers.values().stream()
                 .filter(peer -> peer.isForgotten() && peer.silence(now) > 2 * memory.toNanos())
                 .toList();
         for (KnownPeer peer : gone) {
             peers.remove(peer.pkiId());
             peer.organisation().ifPresent(shares::leave);
+        }
+    }
+
+    /** Both log lines are in Fabric's words. */
+    private void expire(KnownPeer peer, boolean kept) {
+        NetworkMember member = peer.member();
+        if (!kept) {
+            LOG.info(
+                    "Removing member: Endpoint: {}, InternalEndpoint: {}, PKIID: {}",
+                    Printable.of(member.endpoint()),
+                    Printable.of(member.internalEndpoint()),
+                    peer.pkiId());
+            end(peer, Presence.FORGOTTEN);
+        } else if (peer.spare()) {
+            LOG.info(
+                    "Do not remove bootstrap or anchor peer endpoint {} from membership; it is offline and is still redialled",
+                    Printable.of(member.preferredEndpoint()));
         }
     }
 

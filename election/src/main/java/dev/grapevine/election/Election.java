@@ -61,7 +61,7 @@ public interface Election {
             Consumer<Boolean> listener,
             Scheduler scheduler,
             Meters meters) {
-        LeadershipReport report = new LeadershipReport(channel, listener, meters);
+        LeadershipReport report = new LeadershipReport(channel, config.useLeaderElection(), listener, meters);
         if (!config.useLeaderElection()) {
             return new GivenRole(config.orgLeader(), self, report);
         }

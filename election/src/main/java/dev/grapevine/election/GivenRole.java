@@ -42,6 +42,9 @@ final class GivenRole implements Election {
     @Override
     public void yieldLeadership() {
         // A static leader has nobody to yield to; it goes on trying, as in Fabric.
+        if (isLeader()) {
+            report.cannotYield();
+        }
     }
 
     @Override

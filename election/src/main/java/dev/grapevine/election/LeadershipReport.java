@@ -10,12 +10,15 @@ import org.slf4j.LoggerFactory;
 final class LeadershipReport {
     private final Logger log = LoggerFactory.getLogger(Election.class);
     private final ChannelId channel;
+    private final boolean elected;
     private final Consumer<Boolean> listener;
     private final Meters.Gauge gauge;
     private boolean leader;
 
-    LeadershipReport(ChannelId channel, Consumer<Boolean> listener, Meters meters) {
+    /** @param elected whether the leader is elected, and not configured */
+    LeadershipReport(ChannelId channel, boolean elected, Consumer<Boolean> listener, Meters meters) {
         this.channel = channel;
+        this.elected = elected;
         this.listener = listener;
         this.gauge = meters.gauge("gossip_leader_election_leader", "channel", channel.name());
         gauge.set(0);
@@ -28,11 +31,23 @@ final class LeadershipReport {
         }
         leader = now;
         gauge.set(now ? 1 : 0);
-        log.info(
-                "{}: channel={}",
-                now ? "Became the organisation's leader" : "No longer the organisation's leader",
-                channel);
+        // The lines about elections are in Fabric's words, because scripts wait for them.
+        if (!now) {
+            log.info("Renounced leadership, stopping delivery service for channel {}", channel);
+        } else if (elected) {
+            log.info("Elected as a leader, starting delivery service for channel {}", channel);
+        } else {
+            log.info("This peer is a static leader, starting delivery service for channel {}", channel);
+        }
         listener.accept(now);
+    }
+
+    /** Logs that a static leader stays where an elected one would yield. */
+    void cannotYield() {
+        log.warn(
+                "Retrying the ordering service: this peer is a static leader, ignoring"
+                        + " peer.deliveryclient.reconnectTotalTimeThreshold: channel={}",
+                channel);
     }
 
     /** Nobody is told of the end but the gauge. */

@@ -7,6 +7,7 @@ import dev.grapevine.gossip.GossipNode;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +38,14 @@ final class IdentityRevalidation {
     }
 
     void start() {
-        scan = scheduler.every(
-                SCAN_INTERVAL, () -> forget(identities.purge(scheduler.wallTime()), "it has expired or is unused"));
+        scan = scheduler.every(SCAN_INTERVAL, this::purge);
+    }
+
+    private void purge() {
+        Instant now = scheduler.wallTime();
+        // The first reason has Fabric's words and spelling.
+        forget(identities.purgeExpired(now), "gossipping peer identity expired");
+        forget(identities.purge(now), "it is unused");
     }
 
     void stop() {

@@ -52,6 +52,7 @@ public final class DeliverClient {
     private final CensorshipMonitor censorship;
 
     private boolean running;
+    private String kind = "";
     private OrderingNodes nodes = new OrderingNodes(List.of(), 0);
     private @Nullable BlockStream session;
     private final Alarm next;
@@ -104,6 +105,7 @@ public final class DeliverClient {
             throw new IllegalStateException("blocks of " + channel + " are being pulled already");
         }
         running = true;
+        kind = "";
         refusedSince = null;
         backoff.reset();
         watch.every(WATCH, this::look);
@@ -167,6 +169,7 @@ public final class DeliverClient {
     private void connect() {
         disconnect();
         nodes = currentNodes();
+        logKind();
         Scheduler scheduler = context.scheduler();
         Optional<OrdererEndpoint> endpoint = choice.next(nodes.endpoints(), scheduler.nanoTime(), scheduler.random());
         if (endpoint.isPresent()) {
@@ -174,6 +177,19 @@ public final class DeliverClient {
         } else {
             retryAfter(Failure.trouble("no-orderers", "the channel configuration names no orderers"));
         }
+    }
+
+    /** Logs in Fabric's words whether other orderers are compared with the one in use. A migration to BFT changes that. */
+    private void logKind() {
+        String now = witnessCount() > 0 ? "BFT (byzantine fault tolerant)" : "CFT (crash fault tolerant)";
+        if (!now.equals(kind)) {
+            kind = now;
+            log.info("Creating a {} BlockDeliverer for channel `{}`", kind, channel);
+        }
+    }
+
+    private int witnessCount() {
+        return config.comparing() ? nodes.liars() : 0;
     }
 
     private void open(OrdererEndpoint endpoint) {
@@ -198,7 +214,7 @@ public final class DeliverClient {
         if (session != null) {
             censorship.begin(session);
         }
-        witnesses.choose(nodes.without(endpoint), config.comparing() ? nodes.liars() : 0);
+        witnesses.choose(nodes.without(endpoint), witnessCount());
     }
 
     private HeaderStream readHeaders(OrdererEndpoint endpoint, Consumer<Failure> onHeadersEnd) {
@@ -221,6 +237,11 @@ public final class DeliverClient {
 
     private void onLate() {
         if (session != null) {
+            log.warn(
+                    "Block censorship detected: channel={} orderer={} block={}",
+                    channel,
+                    session.endpoint(),
+                    Long.toUnsignedString(session.next()));
             onFailure(session.endpoint(), Failure.withholding(session.next()));
         }
     }

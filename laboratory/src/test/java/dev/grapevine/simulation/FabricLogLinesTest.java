@@ -1,0 +1,121 @@
+package dev.grapevine.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.state.deliver.DeliverConfig;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** The lines in Fabric's words are logged when their event happens, and not before. Only this module has both the simulator and Logback. */
+class FabricLogLinesTest {
+    private static final MspId ORG1 = new MspId("Org1MSP");
+    private static final Logger PROJECT = (Logger) LoggerFactory.getLogger("dev.grapevine");
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final ModelledNetwork modelled = new ModelledNetwork(1, ORG1);
+    private final SimulatedNetwork network = modelled.network();
+
+    @BeforeEach
+    void captureLog() {
+        log.start();
+        PROJECT.addAppender(log);
+        PROJECT.setAdditive(false);
+        PROJECT.setLevel(Level.INFO);
+    }
+
+    @AfterEach
+    void releaseLog() {
+        PROJECT.detachAppender(log);
+        PROJECT.setAdditive(true);
+        PROJECT.setLevel(null);
+    }
+
+    @Test
+    void anElectedLeaderDetectsCensorship() {
+        network.addPeers(ORG1, 2);
+        network.run(MINUTE);
+        assertThat(lines("Elected as a leader, starting delivery service for channel simulated"))
+                .hasSize(1);
+        assertThat(lines("Creating a BFT (byzantine fault tolerant) BlockDeliverer"))
+                .hasSize(1);
+        assertThat(lines("Block censorship detected")).isEmpty();
+
+        network.ordering().withhold(network.leaders().get(0).address(), true);
+        modelled.order(1, 100);
+        network.run(MINUTE);
+
+        assertThat(lines("Block censorship detected")).hasSize(1);
+        assertThat(lines("BlockDeliverer")).hasSize(1);
+    }
+
+    @Test
+    void aStaticLeaderWithTheSimplePolicyOutlastsTheThreshold() {
+        DeliverConfig usual = DeliverConfig.defaults();
+        DeliverConfig simple = new DeliverConfig(
+                Duration.ofSeconds(30),
+                usual.reconnectBackoffThreshold(),
+                usual.minimalReconnectInterval(),
+                usual.connTimeout(),
+                usual.keepaliveInterval(),
+                usual.keepaliveTimeout(),
+                true,
+                List.of(),
+                usual.blockCensorshipTimeout(),
+                false);
+        List<SimulatedPeer> peers = network.addPeers(
+                ORG1,
+                1,
+                settings -> settings.withDeliver(simple)
+                        .withElection(settings.election().leading()));
+        network.run(MINUTE);
+        assertThat(lines("Creating a CFT (crash fault tolerant) BlockDeliverer"))
+                .hasSize(1);
+        assertThat(lines("Elected as a leader")).isEmpty();
+
+        String ignoring = "peer is a static leader, ignoring peer.deliveryclient.reconnectTotalTimeThreshold";
+        network.cutOffFromOrdering(peers);
+        network.run(Duration.ofSeconds(10));
+        assertThat(lines(ignoring)).isEmpty();
+        network.run(MINUTE);
+        assertThat(lines(ignoring)).isNotEmpty();
+    }
+
+    @Test
+    void deadPeersAreRemovedExceptForTheBootstrapPeer() {
+        List<SimulatedPeer> peers = network.addPeers(ORG1, 3);
+        network.run(MINUTE);
+        assertThat(lines("Membership view has changed. peers went online")).isNotEmpty();
+
+        peers.get(0).crash();
+        peers.get(1).crash();
+        network.run(MINUTE);
+        assertThat(lines("Membership view has changed. peers went offline")).isNotEmpty();
+        assertThat(lines("Removing member")).isEmpty();
+
+        network.run(Duration.ofMinutes(20));
+        assertThat(lines("Removing member: Endpoint: "))
+                .singleElement()
+                .asString()
+                .contains(peers.get(1).address());
+        assertThat(lines("Do not remove bootstrap or anchor peer endpoint "
+                        + peers.get(0).address() + " from membership"))
+                .hasSize(1);
+    }
+
+    private List<String> lines(String text) {
+        return log.list.stream()
+                .map(ILoggingEvent::getFormattedMessage)
+                .filter(line -> line.contains(text))
+                .toList();
+    }
+}
