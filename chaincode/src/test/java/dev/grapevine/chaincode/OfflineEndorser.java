@@ -125,6 +125,10 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
 
     /** Commits a definition that nobody has approved. */
     public Map<Field, ByteString> define(String name, String plugin) {
+        return define(name, plugin, 1);
+    }
+
+    private Map<Field, ByteString> define(String name, String plugin, long sequence) {
         Map<Field, ByteString> fields = ChaincodeParameters.of(ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
                         .setVersion("1")
                         .setEndorsementPlugin(plugin)
@@ -135,15 +139,19 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
         put(
                 definitions,
                 DefinitionKeys.sequence(name),
-                StateData.newBuilder().setInt64(1).build().toByteString());
+                StateData.newBuilder().setInt64(sequence).build().toByteString());
         fields.forEach((field, value) -> put(definitions, DefinitionKeys.field(name, field), value));
         return fields;
     }
 
     /** Commits a definition that this organisation has approved with a package. */
     public void commit(String name, String plugin, PackageId id) {
-        String approval = DefinitionKeys.approval(name, 1);
-        define(name, plugin).forEach((field, value) -> approve(DefinitionKeys.field(approval, field), value));
+        commit(name, plugin, id, 1);
+    }
+
+    public void commit(String name, String plugin, PackageId id, long sequence) {
+        String approval = DefinitionKeys.approval(name, sequence);
+        define(name, plugin, sequence).forEach((field, value) -> approve(DefinitionKeys.field(approval, field), value));
         approve(DefinitionKeys.metadata(approval), DefinitionKeys.PARAMETERS);
         approve(DefinitionKeys.packageMetadata(approval), DefinitionKeys.LOCAL_PACKAGE);
         approve(DefinitionKeys.packageId(approval), StoredDefinition.stored(id.text()));

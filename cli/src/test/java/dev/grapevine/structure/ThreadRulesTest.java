@@ -78,8 +78,8 @@ class ThreadRulesTest {
             They run on a control thread or a command's:
                 Doctor.bootstrapPeers Doctor.examine HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
             They run on a control thread, for one build or launch of a chaincode:
-                BuildThreads.compile BuildThreads.conclude BuilderProcess.await BuilderProcess.awaitExit BuilderProcess.noteDescendants
-                BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate
+                BuildThreads.compile BuildThreads.conclude BuilderProcess.await
+                BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate ProcessFamily.signalAndWait
             They run on a thread of their own:
                 Committer.nextGroup Erasure.awaitReaders EventLoop.park Validation.examined
             gRPC resolves names on a thread for each lookup:

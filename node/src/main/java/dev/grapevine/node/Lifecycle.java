@@ -92,9 +92,7 @@ final class Lifecycle {
 
     private void construct(Construction construction) {
         try {
-            if (stopped) {
-                throw new IllegalStateException("this peer was stopped before it could start");
-            }
+            requireNotStopped();
             construction.build();
         } catch (IOException e) {
             takeDown();
@@ -102,6 +100,12 @@ final class Lifecycle {
         } catch (RuntimeException | Error e) {
             takeDown();
             throw e;
+        }
+    }
+
+    void requireNotStopped() {
+        if (stopped) {
+            throw new IllegalStateException("this peer was stopped before it could start");
         }
     }
 
@@ -118,6 +122,8 @@ final class Lifecycle {
     }
 
     CompletableFuture<Void> stop() {
+        // A start that is in progress holds the monitor, and is to learn of this before it ends.
+        stopped = true;
         return CompletableFuture.runAsync(this::takeDown, resources.control());
     }
 

@@ -157,6 +157,7 @@ public final class NodeRuntime<P extends NodeParts> {
             attached.forEach(each -> each.accept(parts));
             member.start();
         });
+        life.requireNotStopped();
         admission.open();
         parts.begin();
         log.info(

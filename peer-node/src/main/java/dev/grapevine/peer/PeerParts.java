@@ -170,6 +170,7 @@ final class PeerParts implements NodeParts {
         runtime.atEnd(channels::freeze);
         runtime.loop().execute(watch::start);
         runtime.loop().every(OPENING, channels::openMissing);
+        chaincodes.begin();
         runtime.loop().every(HostedChaincodes.REVIEW, chaincodes::review);
         log.info(
                 "Opened channels: {}",

@@ -16,6 +16,7 @@ import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.ProcessFamily;
 import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ public final class BuilderLauncher implements Launcher {
     private final Path builds;
     private final ChaincodeDialer dialer;
     private final LauncherContext context;
+    private final ProcessFamily processes = new ProcessFamily(BuilderProcess.MARK);
 
     /**
      * @param builders in the order in which they are asked
@@ -67,6 +69,19 @@ public final class BuilderLauncher implements Launcher {
                 throw new IOException("external builder failed: " + Printable.reason(e), e);
             }
         });
+    }
+
+    /** The files for the state database that a builder has released for a package; empty if no builder has built it. This builds nothing. */
+    public Optional<SortedMap<String, ByteString>> released(PackageId id) throws IOException {
+        KeptBuild kept = KeptBuild.of(builds, id);
+        return kept.isFinished() ? Optional.of(kept.databaseFiles()) : Optional.empty();
+    }
+
+    /** Stops the processes that finished builds have left running, such as a compiler's daemon, and waits for that. Until then, other builds may use them. */
+    public void stopDaemons() {
+        if (!builders.isEmpty() && !processes.terminate(context.grace())) {
+            log.warn("A process that an external builder has started survived SIGKILL");
+        }
     }
 
     /**
@@ -174,7 +189,7 @@ public final class BuilderLauncher implements Launcher {
     private BuilderProcess start(ExternalBuilder builder, String program, Path work, String... arguments)
             throws IOException {
         return BuilderProcess.start(
-                builder, program, Stream.of(arguments).map(work::resolve).toList(), context);
+                builder, program, Stream.of(arguments).map(work::resolve).toList(), processes, context);
     }
 
     private Build restore(PackageId id, KeptBuild kept) throws IOException {
@@ -186,7 +201,7 @@ public final class BuilderLauncher implements Launcher {
                 .orElseThrow(() -> new IOException("existing build could not be restored: chaincode '" + id
                         + "' was already built with builder '" + name + "', but that builder is no longer available;"
                         + " configure it again, or remove the build from externalbuilder/builds"));
-        return new RunnableBuild(id, kept, builder, context);
+        return new RunnableBuild(id, kept, builder, processes, context);
     }
 
     /** A build that has released a {@code connection.json}, which is read at every launch. */

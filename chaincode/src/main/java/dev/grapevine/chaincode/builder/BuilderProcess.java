@@ -3,19 +3,16 @@ package dev.grapevine.chaincode.builder;
 import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.ProcessFamily;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * stderr is closed, so a child that has inherited stderr keeps it alive. Safe from any thread.
  */
 final class BuilderProcess {
-    private static final Duration POLL = Duration.ofMillis(10);
+    /** The variable by which the processes of builders are found when their parents have exited. */
+    static final String MARK = "GRAPEVINE_BUILDER_PROCESS";
 
     private final Duration grace;
     private final Logger log;
@@ -33,8 +31,7 @@ final class BuilderProcess {
     private final CompletableFuture<Process> started = new CompletableFuture<>();
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
 
-    /** The descendants that have been seen. They cannot be found any more once their parent has exited. */
-    private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
+    private final ProcessFamily family = new ProcessFamily(MARK);
 
     private BuilderProcess(ExternalBuilder builder, String program, Duration grace) {
         this.grace = grace;
@@ -42,7 +39,9 @@ final class BuilderProcess {
         output = new ProgramOutput(line -> log.info("{} command={}", Printable.of(line), program));
     }
 
-    static BuilderProcess start(ExternalBuilder builder, String program, List<Path> arguments, LauncherContext context)
+    /** @param all the processes of all builders of this peer */
+    static BuilderProcess start(
+            ExternalBuilder builder, String program, List<Path> arguments, ProcessFamily all, LauncherContext context)
             throws IOException {
         ProcessBuilder command = new ProcessBuilder(
                         Stream.concat(Stream.of(builder.program(program)), arguments.stream())
@@ -52,6 +51,7 @@ final class BuilderProcess {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         command.environment().clear();
         command.environment().putAll(builder.environment(context.environment()));
+        all.mark(command);
         BuilderProcess process = new BuilderProcess(builder, program, context.grace());
         context.threads().execute(() -> process.supervise(command));
         try {
@@ -64,7 +64,7 @@ final class BuilderProcess {
 
     private void supervise(ProcessBuilder command) {
         try {
-            Process process = command.start();
+            Process process = family.start(command);
             InputStream stderr = process.getErrorStream();
             // The JDK closes the pipe when the process exits, and a child that still writes to it would get SIGPIPE.
             // It does so under the stream's monitor, which is therefore held until the last writer has gone.
@@ -104,51 +104,15 @@ final class BuilderProcess {
 
     /** Remembers the present descendants for {@link #terminate}. */
     void noteDescendants() {
-        Stream.concat(Stream.of(started.join().toHandle()), List.copyOf(descendants).stream())
-                .filter(ProcessHandle::isAlive)
-                .flatMap(ProcessHandle::descendants)
-                .forEach(descendants::add);
+        family.noteDescendants();
     }
 
-    /** Sends SIGTERM to the program and its descendants, then SIGKILL to those that are left, and waits until all have exited. */
+    /** Stops the program and all that it has started, and waits for that. Its stderr stays open for its last words. */
     void terminate() {
-        ProcessHandle program = started.join().toHandle();
-        noteDescendants();
-        // Unlike Process.destroy, these leave stderr open for the program's last words.
-        program.destroy();
-        descendants.forEach(ProcessHandle::destroy);
-        if (!awaitExit()) {
-            noteDescendants();
-            program.destroyForcibly();
-            descendants.forEach(ProcessHandle::destroyForcibly);
-            if (!awaitExit()) {
-                log.warn("A builder process or one of its descendants survived SIGKILL: pid={}", program.pid());
-            }
+        if (!family.terminate(grace)) {
+            log.warn(
+                    "A builder process or one of its descendants survived SIGKILL: pid={}",
+                    started.join().pid());
         }
-    }
-
-    private boolean awaitExit() {
-        long end = System.nanoTime() + grace.toNanos();
-        try {
-            if (!started.join().waitFor(grace.toNanos(), TimeUnit.NANOSECONDS)) {
-                return false;
-            }
-            // Only a parent is told of an exit. ProcessHandle.onExit polls too, and never ends for a zombie.
-            while (descendants.stream().anyMatch(BuilderProcess::isRunning)) {
-                if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
-                    return false;
-                }
-                LockSupport.parkNanos(POLL.toNanos());
-            }
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    /** An orphan that has exited stays a zombie in a container whose first process does not reap it. It counts as alive, but has no command. */
-    static boolean isRunning(ProcessHandle process) {
-        return process.isAlive() && process.info().command().isPresent();
     }
 }

@@ -13,6 +13,7 @@ import dev.grapevine.chaincode.server.PeerConnection;
 import dev.grapevine.chaincode.server.Registration;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.ProcessFamily;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** A build whose chaincode is started by its builder's {@code run}, and then dials the peer. */
-record RunnableBuild(PackageId id, KeptBuild kept, ExternalBuilder builder, LauncherContext context) implements Build {
+record RunnableBuild(PackageId id, KeptBuild kept, ExternalBuilder builder, ProcessFamily all, LauncherContext context)
+        implements Build {
     private static final PeerConnection.Tls NO_TLS =
             new PeerConnection.Tls(ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY);
 
@@ -50,7 +52,7 @@ record RunnableBuild(PackageId id, KeptBuild kept, ExternalBuilder builder, Laun
         try {
             Path file = launch.resolve("chaincode.json");
             Files.write(Files.createFile(file, PrivateFiles.ofFile(file)), describe(registration.connection()));
-            process = BuilderProcess.start(builder, "run", List.of(kept.output(), launch), context);
+            process = BuilderProcess.start(builder, "run", List.of(kept.output(), launch), all, context);
         } catch (IOException e) {
             Directories.discard(launch);
             throw e;

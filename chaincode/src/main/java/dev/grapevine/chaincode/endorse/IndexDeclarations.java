@@ -40,26 +40,48 @@ public final class IndexDeclarations {
         CompletableFuture<SortedMap<String, ByteString>> of(PackageId id);
     }
 
+    /** Where the index definitions of earlier versions come from, which are not built just for their indexes. */
+    @FunctionalInterface
+    public interface ReleasedFiles {
+        /** The files that an external builder has released for a package; empty if no builder has built it. */
+        Optional<SortedMap<String, ByteString>> of(PackageId id) throws IOException;
+    }
+
     private final String mspId;
     private final InstalledPackages packages;
     private final DatabaseFiles files;
+    private final ReleasedFiles released;
     private final Map<PackageId, CompletableFuture<PackageIndexes>> parsed = new ConcurrentHashMap<>();
 
-    public IndexDeclarations(String mspId, InstalledPackages packages, DatabaseFiles files) {
+    public IndexDeclarations(String mspId, InstalledPackages packages, DatabaseFiles files, ReleasedFiles released) {
         this.mspId = mspId;
         this.packages = packages;
         this.files = files;
+        this.released = released;
     }
 
     /** Takes the definitions from the packages' {@code META-INF}, for a peer without builders. */
     public IndexDeclarations(String mspId, InstalledPackages packages) {
-        this(mspId, packages, id -> CompletableFuture.completedFuture(id).thenApply(same -> metaInf(packages, id)));
+        this(
+                mspId,
+                packages,
+                id -> CompletableFuture.completedFuture(id).thenApply(same -> metaInf(packages, id)),
+                id -> Optional.empty());
     }
 
     private static SortedMap<String, ByteString> metaInf(InstalledPackages packages, PackageId id) {
         try {
             ByteString file = packages.file(id).orElseThrow(() -> new IOException("the package " + id + " is gone"));
             return ChaincodePackage.installed(id, file).databaseFiles();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** As on a Go peer, a builder's release replaces the package's {@code META-INF}, even if it has no indexes. */
+    private SortedMap<String, ByteString> ofEarlier(PackageId id) {
+        try {
+            return released.of(id).orElseGet(() -> metaInf(packages, id));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -112,8 +134,8 @@ public final class IndexDeclarations {
         long height = state.height();
         return of(chaincode.packageId()).thenApply(current -> {
             List<IndexCatalog.Index> indexes = new ArrayList<>();
-            earlier.forEach(id ->
-                    indexes.addAll(PackageIndexes.of(metaInf(packages, id)).indexes()));
+            earlier.forEach(
+                    id -> indexes.addAll(PackageIndexes.of(ofEarlier(id)).indexes()));
             indexes.addAll(current.indexes());
             indexes.removeIf(index -> !index.collection().isEmpty() && !collections.contains(index.collection()));
             catalog.get().declare(chaincode.name(), new Declaration(chaincode.sequence(), packageId, height, indexes));

@@ -55,6 +55,7 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
     private final InstalledPackages packages;
     private final ChaincodeServer server;
     private final BuildThreads builds;
+    private final BuilderLauncher builders;
     private final Launches launches;
     private final Installer installer;
 
@@ -69,8 +70,14 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
         server = new ChaincodeServer(
                 settings.server(), host.self().mspId().name(), host.tls(), threads.network(), streams);
         builds = new BuildThreads(threads.control(), Comparators.max(LONGEST_BUILD, settings.installTimeout()));
+        Path home = host.storage().toAbsolutePath().normalize().resolve("externalbuilder");
+        LauncherContext context = new LauncherContext(
+                server, builds, threads.control(), home.resolve("scratch"), System.getenv(), GRACE, host.meters());
+        Directories.discard(context.scratch());
+        ChaincodeDialer dialer = new ChaincodeDialer(threads.network(), streams);
+        builders = new BuilderLauncher(settings.builders(), home.resolve("builds"), dialer, context);
         launches = new Launches(new LaunchContext(
-                launcher(host, new ChaincodeDialer(threads.network(), streams)),
+                launcher(settings, dialer, context),
                 packages,
                 threads.loop(),
                 threads.control(),
@@ -85,16 +92,12 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
                 log.warn("Chaincode dev mode is on: anyone who can reach {} can register as any chaincode", address));
     }
 
-    private Launcher launcher(ChaincodeHost host, ChaincodeDialer dialer) throws IOException {
-        Path home = host.storage().toAbsolutePath().normalize().resolve("externalbuilder");
-        Path scratch = home.resolve("scratch");
-        Directories.discard(scratch);
-        LauncherContext context = new LauncherContext(
-                server, builds, host.threads().control(), scratch, System.getenv(), GRACE, host.meters());
+    private Launcher launcher(LaunchSettings settings, ChaincodeDialer dialer, LauncherContext context)
+            throws IOException {
         List<Launcher> launchers = new ArrayList<>();
-        launchers.add(new BuilderLauncher(host.launch().builders(), home.resolve("builds"), dialer, context));
+        launchers.add(builders);
         launchers.add(new ServiceLauncher(dialer, TemplateValues.of(context.environment())));
-        host.launch().others().forEach(factory -> launchers.add(factory.create(context)));
+        settings.others().forEach(factory -> launchers.add(factory.create(context)));
         return Launcher.firstOf(launchers);
     }
 
@@ -143,6 +146,10 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
                 : CompletableFuture.completedFuture(Collections.emptySortedMap());
     }
 
+    Optional<SortedMap<String, ByteString>> releasedFiles(PackageId id) throws IOException {
+        return builders.released(id);
+    }
+
     /** Waits until all builds and chaincodes have stopped. */
     @Override
     public void close() {
@@ -153,6 +160,7 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
                     return null;
                 })
                 .join();
+        builders.stopDaemons();
         server.close();
     }
 }

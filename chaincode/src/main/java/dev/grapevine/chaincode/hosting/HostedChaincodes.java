@@ -72,6 +72,8 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
     /** Touched by {@link #reviews} only. */
     private final Map<EndorsingChannel, List<Chaincode>> announced = new HashMap<>();
 
+    private volatile boolean launching;
+
     public HostedChaincodes(ChaincodeHost host, JoinedChannels channels, Access access) throws IOException {
         this.host = host;
         this.channels = channels;
@@ -82,7 +84,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         invokable = new InvokableChaincodes(
                 mspId, channels, packages, host.launch().server().devMode());
         runtime = new ChaincodeRuntime(host, packages);
-        indexes = new IndexDeclarations(mspId, packages, runtime::databaseFiles);
+        indexes = new IndexDeclarations(mspId, packages, runtime::databaseFiles, runtime::releasedFiles);
         endorser = new Endorser(new EndorserPorts(
                 channels,
                 access,
@@ -181,6 +183,15 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         throw Status.UNKNOWN.withDescription(EndorsementException.text(failure)).asRuntimeException();
     }
 
+    /**
+     * Lets reviews build and launch chaincode. Call it when the peer has started: a process that is told to exit during a long start does not
+     * wait for the start, and would leave its chaincodes running.
+     */
+    public void begin() {
+        launching = true;
+        review();
+    }
+
     /** Follows the definitions and approvals in a block that a channel has validated. */
     public void validated(ValidatedBlock block) {
         if (block.updates().spaces().keySet().stream()
@@ -201,7 +212,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
             for (EndorsingChannel channel : open) {
                 List<InvokableChaincode> chaincodes = invokable.in(channel);
                 chaincodes.forEach(chaincode -> used.add(chaincode.packageId()));
-                if (!chaincodes.isEmpty()) {
+                if (launching && !chaincodes.isEmpty()) {
                     declareIndexes(channel, chaincodes);
                 }
                 List<Chaincode> here = announcement(chaincodes.stream()
@@ -211,7 +222,9 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
                     host.announcer().announce(new ChannelId(channel.name()), here);
                 }
             }
-            runtime.keep(used);
+            if (launching) {
+                runtime.keep(used);
+            }
         });
     }
 

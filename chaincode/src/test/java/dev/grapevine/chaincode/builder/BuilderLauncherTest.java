@@ -94,8 +94,8 @@ class BuilderLauncherTest extends BuilderFixture {
         installed(new ExternalBuilder("mine", path, List.of("WANTED", "UNSET")));
 
         assertThat(builders.note("env").lines())
-                .as("but for what the shell sets itself")
-                .filteredOn(line -> !line.matches("(PWD|OLDPWD|SHLVL|_)=.*"))
+                .as("but for the mark by which orphans are found, and the shell's own variables")
+                .filteredOn(line -> !line.matches("(GRAPEVINE_BUILDER_PROCESS|PWD|OLDPWD|SHLVL|_)=.*"))
                 .containsExactlyInAnyOrder("PATH=" + System.getenv("PATH"), "TMPDIR=/t", "WANTED=yes");
     }
 

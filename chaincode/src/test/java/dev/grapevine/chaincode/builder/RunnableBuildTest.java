@@ -21,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,6 +163,21 @@ class RunnableBuildTest extends BuilderFixture {
 
             assertThat(chaincode.end()).contains("no channel uses the package");
             eventually(() -> assertThat(builders.alive()).isEmpty());
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aBackgroundProcessIsStoppedWithItsChaincodeAlthoughItsParentHasExited() throws IOException {
+        Launches peer = installed(builders.running(ScriptedBuilders.ORPHAN + RUN));
+        peer.keep(Set.of(shop));
+        try (TestShim chaincode = builders.register(1)) {
+            peer.open(shop).join();
+            assertThat(builders.alive()).hasSize(2);
+
+            peer.stop().join();
+
+            assertThat(builders.alive()).isEmpty();
         }
     }
 }

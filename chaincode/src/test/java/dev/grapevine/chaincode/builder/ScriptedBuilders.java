@@ -23,6 +23,9 @@ public record ScriptedBuilders(Path directory) {
 
     public static final String RUN = HAND_OVER + "exec sleep 600";
 
+    /** Starts a process that is no descendant of the program and does not share its stderr, and notes its process id. */
+    public static final String ORPHAN = "(sleep 600 2>/dev/null & echo $! >>\"$NOTES/pids\")\n";
+
     /** Writes a builder from the name and the script of each of its programs. */
     public ExternalBuilder add(String name, String... programs) throws IOException {
         Path bin = Files.createDirectories(directory.resolve(name).resolve("bin"));

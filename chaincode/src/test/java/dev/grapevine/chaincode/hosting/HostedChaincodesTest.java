@@ -22,6 +22,11 @@ import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.chaincode.server.ServerSettings;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.query.Documents;
+import dev.grapevine.ledger.query.IndexCatalog;
+import dev.grapevine.ledger.simulator.DocumentState;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
@@ -34,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
@@ -44,6 +50,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From proposals to processes: a peer's chaincodes with real threads and sockets, on a channel in memory. */
@@ -74,6 +82,11 @@ class HostedChaincodesTest {
     }
 
     private void start(ServerSettings server, boolean tls, ExternalBuilder... configured) throws IOException {
+        create(server, tls, configured);
+        peer.begin();
+    }
+
+    private void create(ServerSettings server, boolean tls, ExternalBuilder... configured) throws IOException {
         peer = new HostedChaincodes(
                 new ChaincodeHost(
                         ModelledCrypto.identity(new MspId("Org1MSP"), "peer0"),
@@ -90,7 +103,6 @@ class HostedChaincodesTest {
                                 chaincodes.stream().map(Chaincode::getName).toList()),
                 JoinedChannels.of(List.of(channel)),
                 channel);
-        peer.review();
     }
 
     private CompletableFuture<Response> call(String chaincode, ByteString... arguments) {
@@ -136,6 +148,94 @@ class HostedChaincodesTest {
             assertThat(chaincode.end()).contains("this peer is stopping");
             assertThat(slow.join().getMessage()).endsWith("this peer is stopping");
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aDaemonThatABuildHasStartedServesOtherBuildsUntilThePeerStops() throws IOException {
+        start(TestHost.ANY_PORT, true, builders.add("mine", "detect", "", "build", ScriptedBuilders.ORPHAN));
+
+        assertThat(install(SHOP).join().getStatus()).isEqualTo(200);
+        assertThat(builders.alive()).hasSize(1);
+
+        peer.close();
+        assertThat(builders.alive()).isEmpty();
+    }
+
+    @Test
+    void theIndexesOfAnEarlierVersionComeFromItsReleaseIfABuilderHasBuiltIt() throws IOException {
+        ChaincodePackage unbuilt = withIndex("unbuilt");
+        ChaincodePackage built = withIndex("built");
+        List.of(unbuilt, built, SHOP).forEach(host.packages::add);
+        channel.commit("shop", "escc", unbuilt.id(), 1);
+        channel.commit("shop", "escc", built.id(), 2);
+        channel.commit("shop", "escc", SHOP.id(), 3);
+        Path kept =
+                storage.resolve("externalbuilder/builds/" + built.id().text().replace(':', '-'));
+        Files.createDirectories(kept.resolve("bld"));
+        Files.writeString(kept.resolve("build-info.json"), "{\"builder_name\":\"gone\"}");
+        Files.writeString(
+                Files.createDirectories(kept.resolve("release/statedb/couchdb/indexes"))
+                        .resolve("index.json"),
+                index("released"));
+        IndexCatalog catalog = new IndexCatalog(Map.of(), () -> {});
+        channel.documents = Optional.of(new OnlyCatalog(catalog));
+
+        start(TestHost.ANY_PORT, true, builders.running(ScriptedBuilders.RUN));
+
+        eventually(() -> assertThat(catalog.of("shop").sequence()).isEqualTo(3));
+        assertThat(catalog.of("shop").indexes())
+                .map(index -> index.definition().names().get(1))
+                .containsExactly("unbuilt", "released");
+        assertThat(builders.calls()).as("the builds").containsOnlyOnce("plain build");
+    }
+
+    private static ChaincodePackage withIndex(String name) {
+        return new TestArchive()
+                .file("META-INF/statedb/couchdb/indexes/index.json", index(name))
+                .asPackage("golang", name);
+    }
+
+    private static String index(String name) {
+        return "{\"index\": {\"fields\": [\"owner\"]}, \"name\": \"%s\"}".formatted(name);
+    }
+
+    /** The documents of a channel in which no query runs. */
+    private record OnlyCatalog(IndexCatalog catalog) implements DocumentState {
+        @Override
+        public Documents in(Space space) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ByteString readByKey(Space space, ByteString key, StateEntry entry) {
+            return entry.value();
+        }
+
+        @Override
+        public int batchSize() {
+            return 1;
+        }
+    }
+
+    @Test
+    void nothingIsBuiltOrLaunchedWhileThePeerStarts() throws IOException {
+        host.packages.add(SHOP);
+        channel.commit("shop", "escc", SHOP.id());
+        channel.documents = Optional.of(new OnlyCatalog(new IndexCatalog(Map.of(), () -> {})));
+        create(TestHost.ANY_PORT, true, builders.running(ScriptedBuilders.RUN));
+
+        peer.review();
+        eventually(() -> assertThat(announced).contains("shop"));
+        // Reviews run in turn, so the first has ended when this one announces its chaincode.
+        channel.commit("second", "escc", SHOP.id());
+        peer.review();
+        eventually(() -> assertThat(announced).contains("second"));
+        CompletableFuture.runAsync(() -> {}, host.loop::execute).join();
+        assertThat(status().getPhase()).isEqualTo("stopped");
+
+        peer.begin();
+        assertThat(builders.note("launch-1")).contains(SHOP.id().text());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.grapevine.cli.cluster;
 
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.proto.ProcessFamily;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,7 @@ final class GuardedJob {
 
     private static final Duration LOOK = Duration.ofMillis(200);
 
-    private final ProcessFamily family = new ProcessFamily();
+    private final ProcessFamily family = new ProcessFamily("GRAPEVINE_LEASE_JOB");
     private final Consumer<String> remarks;
     private final CompletableFuture<Integer> ended;
 

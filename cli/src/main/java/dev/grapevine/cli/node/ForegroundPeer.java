@@ -45,17 +45,11 @@ final class ForegroundPeer {
         unused = resources.outOfMemory().thenAccept(ForegroundPeer::end);
         try {
             PeerService service = new PeerService(configuration, resources, meters, logging, probes);
-            service.start();
-            NodeConfiguration node = configuration.node();
-            // Scripts and test harnesses wait for these words.
-            LOG.info(
-                    "Started peer with ID=[{}], network ID=[{}], address=[{}]",
-                    node.id(),
-                    node.networkId(),
-                    node.address());
-            Termination.await(service::renew, service.news(), () -> {
-                service.close();
-                resources.close();
+            Termination.run(() -> start(service, configuration.node()), service::renew, service.news(), () -> {
+                if (service.cancelStart()) {
+                    service.close();
+                    resources.close();
+                }
             });
         } catch (CompletionException e) {
             throw new CommandFailure("the peer cannot start", e.getCause() == null ? e : e.getCause());
@@ -64,6 +58,16 @@ final class ForegroundPeer {
         } catch (IOException e) {
             throw new CommandFailure("the operations endpoint cannot start", e);
         }
+    }
+
+    private static void start(PeerService service, NodeConfiguration node) throws IOException {
+        service.start();
+        // Scripts and test harnesses wait for these words.
+        LOG.info(
+                "Started peer with ID=[{}], network ID=[{}], address=[{}]",
+                node.id(),
+                node.networkId(),
+                node.address());
     }
 
     /** At once, as if killed: nothing that was committed is lost, and an end in good order may need memory. */

@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
+    private static final long CANCEL_SECONDS = 2;
 
     /**
      * Scripts call a peer as soon as {@code /healthz} answers, so the endpoint waits for the peer's start. Liveness probes restart a container
@@ -50,11 +51,14 @@ final class PeerService implements AutoCloseable {
     private final LogSpec logging;
     private final Probes probes;
     private final Semaphore news = new Semaphore(0);
+
+    /** Completes when the first peer runs or has failed to start. */
+    private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
     /** The fingerprints of the files at the last look, and when the peer was made. */
     private ByteString files;
 
     private ByteString taken;
-    private GossipPeer peer;
+    private volatile GossipPeer peer;
     private Optional<OperationsEndpoint> operations = Optional.empty();
     private boolean closed;
 
@@ -98,6 +102,7 @@ final class PeerService implements AutoCloseable {
     synchronized void start() throws IOException {
         NodeConfiguration node = configuration.node();
         CompletableFuture<Void> started = peer.start();
+        CompletableFuture<Void> unused = started.whenComplete((done, failure) -> firstStart.complete(null));
         if (probes == Probes.FABRIC) {
             long left = LATEST_PROBE.toMillis()
                     - ManagementFactory.getRuntimeMXBean().getUptime();
@@ -123,6 +128,20 @@ final class PeerService implements AutoCloseable {
                     (method, body) ->
                             method.equals("PUT") ? look() : Reply.json(405, "error", "only PUT is allowed here"));
         });
+    }
+
+    /**
+     * Makes a first start that is still in progress fail before it launches any chaincode.
+     *
+     * @return false if the start is in a long step, such as a takeover, for which {@link #close} would wait. The process may exit without closing
+     *     the peer then, because such steps survive a crash
+     */
+    boolean cancelStart() {
+        return firstStart.isDone()
+                || CompletableFuture.anyOf(firstStart, peer.stop())
+                        .handle((done, failure) -> true)
+                        .completeOnTimeout(false, CANCEL_SECONDS, TimeUnit.SECONDS)
+                        .join();
     }
 
     /** Has a permit when {@link #renew} is to be called at once. */

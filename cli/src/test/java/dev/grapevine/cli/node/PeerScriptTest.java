@@ -139,6 +139,44 @@ class PeerScriptTest {
         }
     }
 
+    /** The builder sends the signal, since no other process learns of a launch as early. */
+    @Test
+    void runsAGoPeersBuildAndLeavesNoProcessIfSigtermFollowsTheLaunchAtOnce() throws Exception {
+        Path builds = prepareGoPeer(Ports.free()).resolve("externalbuilder/builds");
+        try (Stream<Path> services = Files.list(builds)) {
+            for (Path build : services.toList()) {
+                Files.delete(build.resolve("release/chaincode/server/connection.json"));
+            }
+        }
+        Path pids = folder.resolve("pids");
+        Files.createDirectories(folder.resolve("builder/bin"));
+        script("builder/bin/detect", "touch '%s'".formatted(folder.resolve("detected")));
+        script("builder/bin/run", """
+                echo $$ >>'%1$s'
+                (sleep 600 2>/dev/null & echo $! >>'%1$s')
+                kill $PPID
+                exec sleep 600""".formatted(pids));
+
+        Process process = start(
+                Map.of(
+                        "FABRIC_CFG_PATH", folder.toString(),
+                        "CORE_PEER_CHAINCODELISTENADDRESS", "127.0.0.1:0",
+                        "CORE_CHAINCODE_EXTERNALBUILDERS",
+                                "[{name: ccaas_builder, path: '%s'}]".formatted(folder.resolve("builder"))),
+                "node",
+                "start");
+
+        assertThat(process.waitFor()).as(output()).isZero();
+        List<ProcessHandle> left = Files.readAllLines(pids).stream()
+                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                .filter(launched -> launched.info().command().isPresent())
+                .toList();
+        left.forEach(ProcessHandle::destroyForcibly);
+        assertThat(left).as(output()).isEmpty();
+        assertThat(builds.resolveSibling("scratch")).isEmptyDirectory();
+        assertThat(folder.resolve("detected")).doesNotExist();
+    }
+
     private void awaitOutput(Process process, String text, Executable meanwhile) throws Throwable {
         while (!output().contains(text)) {
             meanwhile.execute();

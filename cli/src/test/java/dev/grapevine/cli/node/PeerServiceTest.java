@@ -1,6 +1,7 @@
 package dev.grapevine.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
@@ -24,6 +25,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -138,6 +141,27 @@ class PeerServiceTest {
         service.renew();
         assertThat(look()).startsWith("200");
         assertThat(doctor().out()).doesNotContain(FORMER);
+    }
+
+    @Test
+    void aStartThatWaitsForTheDirectoryIsCancelled() {
+        PeerService second = new PeerService(
+                NodeCommand.read(file, System.getenv()),
+                resources,
+                new PrometheusMeters(),
+                new LogbackLevels(),
+                PeerService.Probes.GRAPEVINE);
+        FutureTask<Void> start = new FutureTask<>(() -> {
+            second.start();
+            return null;
+        });
+        resources.control().execute(start);
+
+        boolean unused = second.cancelStart();
+
+        assertThatThrownBy(() -> start.get(30, TimeUnit.SECONDS)).hasMessageContaining("another process is using");
+        assertThat(service.cancelStart()).as("a peer that runs").isTrue();
+        assertThat(doctor().exitCode()).isZero();
     }
 
     private String look() throws IOException, InterruptedException {
