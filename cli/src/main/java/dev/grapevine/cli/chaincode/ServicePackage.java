@@ -49,7 +49,7 @@ public final class ServicePackage {
     }
 
     /** A gzipped tar archive without times and owners. */
-    private static ByteString pack(Map<String, ByteString> files) {
+    static ByteString pack(Map<String, ByteString> files) {
         ByteString.Output packed = ByteString.newOutput();
         try (GZIPOutputStream archive = new GZIPOutputStream(packed)) {
             for (Map.Entry<String, ByteString> file : files.entrySet()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
+import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
@@ -79,6 +80,7 @@ final class ChaincodeNetwork implements AutoCloseable {
 
     private final Path folder;
     private final StateDatabase database;
+    private final LaunchSettings launch;
     private final NodeResources resources = NodeResources.create(2, 2);
     private final OrdererServer orderer;
 
@@ -87,6 +89,11 @@ final class ChaincodeNetwork implements AutoCloseable {
     }
 
     ChaincodeNetwork(Path folder, StateDatabase database) throws IOException {
+        this(folder, database, LaunchSettings.servicesOnly());
+    }
+
+    ChaincodeNetwork(Path folder, StateDatabase database, LaunchSettings launch) throws IOException {
+        this.launch = launch;
         this.database = database;
         this.folder = folder;
         material = new NetworkMaterial(folder.resolve("crypto"));
@@ -241,7 +248,7 @@ final class ChaincodeNetwork implements AutoCloseable {
                     .withElection(ElectionConfig.defaults().leading())
                     .withPrivateData(privateData);
             running = GossipPeer.create(
-                    new PeerOptions(embedded.node(), settings, services.withStateDatabase(database)),
+                    new PeerOptions(embedded.node(), settings, services.withStateDatabase(database)).withLaunch(launch),
                     resources,
                     meters);
             running.start().join();
