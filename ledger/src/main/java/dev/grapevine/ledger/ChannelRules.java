@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.endorsement.Signatures;
+import dev.grapevine.ledger.endorsement.Signer;
 import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.TransactionParser;
@@ -14,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -80,10 +84,7 @@ public final class ChannelRules {
 
     /** Checks form and signatures of all transactions. Costs some elliptic-curve verifications for each. */
     public ExaminedBlock examine(Block block) {
-        return new ExaminedBlock(
-                block,
-                this,
-                block.getData().getDataList().stream().map(this::examine).toList());
+        return new ExaminedBlock(block, this, examine(block.getData().getDataList()));
     }
 
     /**
@@ -96,8 +97,7 @@ public final class ChannelRules {
         List<CompletableFuture<List<ExaminedTransaction>>> parts = new ArrayList<>();
         for (int start = 0; start < entries.size(); start += PART) {
             List<ByteString> part = entries.subList(start, Math.min(start + PART, entries.size()));
-            parts.add(CompletableFuture.supplyAsync(
-                    () -> part.stream().map(this::examine).toList(), workers));
+            parts.add(CompletableFuture.supplyAsync(() -> examine(part), workers));
         }
         return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
                 .thenApply(done -> new ExaminedBlock(
@@ -106,29 +106,39 @@ public final class ChannelRules {
                         parts.stream().flatMap(part -> part.join().stream()).toList()));
     }
 
-    ExaminedTransaction examine(ByteString entry) {
-        ParsedTransaction parsed = TransactionParser.parse(entry);
-        TxValidationCode fault = fault(parsed);
-        Invocation invocation = fault == TxValidationCode.VALID ? parsed.invocation() : null;
-        return new ExaminedTransaction(
-                parsed.id(),
-                fault,
-                fault == TxValidationCode.VALID ? parsed.configuration() : null,
-                invocation,
-                invocation != null && invocation.fault() == TxValidationCode.VALID
-                        ? signatures.signers(invocation.endorsements())
-                        : List.of());
+    /** The signatures of all these transactions are verified in one batch. */
+    private List<ExaminedTransaction> examine(List<ByteString> entries) {
+        SignatureBatch batch = new SignatureBatch();
+        List<Supplier<ExaminedTransaction>> begun =
+                entries.stream().map(entry -> begin(entry, batch)).toList();
+        return begun.stream().map(Supplier::get).toList();
     }
 
-    private TxValidationCode fault(ParsedTransaction parsed) {
+    private Supplier<ExaminedTransaction> begin(ByteString entry, SignatureBatch batch) {
+        ParsedTransaction parsed = TransactionParser.parse(entry);
         SignedData submission = parsed.submission();
         if (submission == null) {
-            return parsed.headerFault();
+            return () -> examined(parsed, parsed.headerFault(), List::of);
         }
         // Only a dishonest ordering service puts a transaction of another channel here. Go checks its creator against
         // that one.
-        return parsed.channel().equals(channel) && signatures.isByMember(submission)
-                ? parsed.envelopeFault()
-                : TxValidationCode.BAD_CREATOR_SIGNATURE;
+        BooleanSupplier byMember =
+                parsed.channel().equals(channel) ? signatures.isByMember(submission, batch) : () -> false;
+        Invocation invocation = parsed.envelopeFault() == TxValidationCode.VALID ? parsed.invocation() : null;
+        Supplier<List<Signer>> endorsers = invocation != null && invocation.fault() == TxValidationCode.VALID
+                ? signatures.signers(invocation.endorsements(), batch)
+                : List::of;
+        return () -> examined(
+                parsed,
+                byMember.getAsBoolean() ? parsed.envelopeFault() : TxValidationCode.BAD_CREATOR_SIGNATURE,
+                endorsers);
+    }
+
+    private static ExaminedTransaction examined(
+            ParsedTransaction parsed, TxValidationCode fault, Supplier<List<Signer>> endorsers) {
+        return fault == TxValidationCode.VALID
+                ? new ExaminedTransaction(
+                        parsed.id(), fault, parsed.configuration(), parsed.invocation(), endorsers.get())
+                : new ExaminedTransaction(parsed.id(), fault, null, null, List.of());
     }
 }

@@ -1,6 +1,8 @@
 package dev.grapevine.crypto.generate;
 
+import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
+import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
@@ -12,6 +14,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The keys and certificates of a network on one machine: organisations of peers, numbered from 1 on, and one that orders.
@@ -76,6 +79,25 @@ public record NetworkMaterial(Path folder) {
     /** The folder of a user of any organisation. */
     public Path user(int organisation, String name) {
         return folder.resolve("peerOrganizations/%1$s/users/%2$s@%1$s".formatted(domain(organisation), name));
+    }
+
+    /** Issues further clients of the first organisation, which exist only in memory. */
+    public List<X509SigningIdentity> newClients(int count, SignatureProvider provider) throws IOException {
+        Path directory = folder.resolve("peerOrganizations").resolve(domain(1));
+        CertificateAuthority authority = CertificateAuthority.read(
+                directory.resolve("ca"),
+                "ca." + domain(1),
+                SubjectTemplate.defaults(),
+                Validity.startingNow(Instant.now()),
+                new SecureRandom());
+        Msp msp = Msp.ofDirectory(directory.resolve("msp"), mspId(1), MspVersion.V3_0, provider)
+                .value();
+        return IntStream.range(0, count)
+                .mapToObj(number -> authority
+                        .issueIdentity("Client" + number + "@" + domain(1), NodeRole.CLIENT)
+                        .signingIdentity(msp, provider)
+                        .value())
+                .toList();
     }
 
     /** The folder of the ordering node. */

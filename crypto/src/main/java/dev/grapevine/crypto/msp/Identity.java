@@ -3,6 +3,7 @@ package dev.grapevine.crypto.msp;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.EcdsaSignature;
+import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
@@ -12,6 +13,7 @@ import dev.grapevine.proto.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +132,13 @@ public final class Identity {
     /** Whether the signature over the message is of this identity's key; asks nothing else. */
     public boolean verify(ByteString signature, ByteString message) {
         return msp.knownSignatures().contains(signerDigest, signature, message) || verifier.verify(signature, message);
+    }
+
+    /** Adds a signature to a batch, and returns the verdict that {@link #verify(ByteString, ByteString)} gives. */
+    public BooleanSupplier verifyIn(SignatureBatch batch, ByteString signature, ByteString message) {
+        return msp.knownSignatures().contains(signerDigest, signature, message)
+                ? () -> true
+                : batch.add(verifier, signature, message);
     }
 
     /** As {@link #verify}, for a signature that will come again: the next check of a good one costs only a hash. */

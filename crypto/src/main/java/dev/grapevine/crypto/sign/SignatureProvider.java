@@ -12,7 +12,7 @@ import java.security.PrivateKey;
 import java.security.Provider;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.util.Optional;
+import java.security.interfaces.ECPublicKey;
 import java.util.function.UnaryOperator;
 
 /**
@@ -32,6 +32,7 @@ public final class SignatureProvider {
     private final Verification verification;
     private final Algorithm signing;
     private final KnownSignatures known = new KnownSignatures();
+    private final KeyTables tables = KeyTables.withinBudget();
 
     private SignatureProvider(Provider provider, String signing) {
         this.provider = provider;
@@ -96,13 +97,12 @@ public final class SignatureProvider {
                 PublicKey own = ProviderKeys.of(key, Bouncy.PROVIDER);
                 return (signature, payload) -> Verification.of(Bouncy.ED25519).isGood(own, signature, payload);
             }
-            Optional<BigInteger> order = ProviderKeys.order(key);
-            if (order.isEmpty()) {
+            if (!(key instanceof ECPublicKey ec)) {
                 return (signature, payload) -> false;
             }
             return hashes == HashFamily.SHA3
-                    ? new EcdsaVerifier(Bouncy.SHA3_ECDSA, ProviderKeys.of(key, Bouncy.PROVIDER), order.get())
-                    : new EcdsaVerifier(verification, ProviderKeys.of(key, provider), order.get());
+                    ? EcdsaVerifier.of(ec, Bouncy.PROVIDER, Bouncy.SHA3_ECDSA, tables)
+                    : EcdsaVerifier.of(ec, provider, verification, tables);
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException(name() + " cannot use this public key: " + e.getMessage(), e);
         }
@@ -155,18 +155,6 @@ public final class SignatureProvider {
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException("cannot sign with this node's private key: " + e.getMessage(), e);
             }
-        }
-    }
-
-    /** Checks ECDSA signatures of one key, which was read once. */
-    private record EcdsaVerifier(Verification verification, PublicKey key, BigInteger order)
-            implements PayloadVerifier {
-        @Override
-        public boolean verify(ByteString signature, ByteString payload) {
-            Optional<EcdsaSignature> parsed = EcdsaSignature.parse(signature);
-            return parsed.isPresent()
-                    && parsed.get().isLowS(order)
-                    && verification.isGood(key, parsed.get().toDer(signature), payload);
         }
     }
 }

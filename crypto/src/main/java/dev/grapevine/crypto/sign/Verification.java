@@ -7,19 +7,18 @@ import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.util.function.UnaryOperator;
 
 /**
  * How a provider is asked whether a signature is good.
  *
- * @param input makes what the algorithm is given from the signed payload
+ * @param takesDigest whether the algorithm is given the SHA-256 digest of the signed payload, instead of the payload
  */
-record Verification(Algorithm algorithm, UnaryOperator<ByteString> input) {
+record Verification(Algorithm algorithm, boolean takesDigest) {
     private static final String ECDSA_OF_DIGEST = "NONEwithECDSA";
 
     /** The algorithm reads the whole payload. */
     static Verification of(Algorithm algorithm) {
-        return new Verification(algorithm, UnaryOperator.identity());
+        return new Verification(algorithm, false);
     }
 
     /**
@@ -29,14 +28,19 @@ record Verification(Algorithm algorithm, UnaryOperator<ByteString> input) {
     static Verification ofEcdsaWithSha256(Provider provider) {
         return provider.getService("Signature", ECDSA_OF_DIGEST) == null
                 ? of(new Algorithm("SHA256withECDSA", provider))
-                : new Verification(new Algorithm(ECDSA_OF_DIGEST, provider), Sha256::of);
+                : new Verification(new Algorithm(ECDSA_OF_DIGEST, provider), true);
     }
 
-    boolean isGood(PublicKey key, ByteString signature, ByteString payload) {
+    ByteString input(ByteString payload) {
+        return takesDigest ? Sha256.of(payload) : payload;
+    }
+
+    /** @param input the result of {@link #input} for the signed payload */
+    boolean isGood(PublicKey key, ByteString signature, ByteString input) {
         Signature engine = algorithm.engine();
         try {
             engine.initVerify(key);
-            for (ByteBuffer part : input.apply(payload).asReadOnlyByteBufferList()) {
+            for (ByteBuffer part : input.asReadOnlyByteBufferList()) {
                 engine.update(part);
             }
             return engine.verify(signature.toByteArray());

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.ChannelProfile;
@@ -20,6 +21,7 @@ import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -39,9 +41,14 @@ record ValidChains(Path folder, NetworkMaterial material) {
      *
      * @param transactions in each block
      * @param writes keys that each transaction writes, with random values of {@code valueBytes}
+     * @param clients the number of identities that submit the transactions, in turns
      */
-    record Load(long blocks, int transactions, int writes, int valueBytes) {
+    record Load(long blocks, int transactions, int writes, int valueBytes, int clients) {
         static final Load NONE = new Load(0, 0, 0, 0);
+
+        Load(long blocks, int transactions, int writes, int valueBytes) {
+            this(blocks, transactions, writes, valueBytes, 1);
+        }
     }
 
     ValidChains(Path folder) {
@@ -71,11 +78,13 @@ record ValidChains(Path folder, NetworkMaterial material) {
     void make(int port, int channels, Load load) {
         try {
             ChannelProfile first = material.generate(FIRST, 2, 1, "localhost:" + port);
+            List<SigningIdentity> clients = new ArrayList<>(List.of(user("User1")));
+            clients.addAll(material.newClients(load.clients() - 1, PROVIDER));
             for (int number = channels - 1; number >= 0; number--) {
                 ChannelId channel = channel(number);
                 Block genesis = GenesisBlock.of(
                         ChannelProfile.of(channel, first.application(), first.orderers(), first.createdAt()));
-                DevelopmentOrderer.store(ordererData(), channel, new Blocks(channel, genesis, load));
+                DevelopmentOrderer.store(ordererData(), channel, new Blocks(channel, genesis, load, clients));
                 Files.write(genesis(channel), genesis.toByteArray());
             }
         } catch (IOException e) {
@@ -86,13 +95,18 @@ record ValidChains(Path folder, NetworkMaterial material) {
     /** The blocks one after the other, each made when it is asked for, on all processors. */
     private final class Blocks implements Iterator<Block> {
         private final BlockSigner signer = new BlockSigner(orderer());
-        private final DefinedChaincode chaincode;
+        /** The chaincode as each client uses it. */
+        private final List<DefinedChaincode> users;
+
         private final Load load;
         private Block last;
         private long next;
 
-        Blocks(ChannelId channel, Block genesis, Load load) {
-            this.chaincode = new DefinedChaincode(channel, "assets", user("User1"), List.of(identity(1), identity(2)));
+        Blocks(ChannelId channel, Block genesis, Load load, List<SigningIdentity> clients) {
+            List<SigningIdentity> endorsers = List.of(identity(1), identity(2));
+            this.users = clients.stream()
+                    .map(client -> new DefinedChaincode(channel, "assets", client, endorsers))
+                    .toList();
             this.last = genesis;
             this.load = load;
         }
@@ -106,10 +120,10 @@ record ValidChains(Path folder, NetworkMaterial material) {
         public Block next() {
             if (next > 0) {
                 List<ByteString> entries = next == 1
-                        ? List.of(chaincode.definition().toByteString())
+                        ? List.of(users.get(0).definition().toByteString())
                         : IntStream.range(0, load.transactions())
                                 .parallel()
-                                .mapToObj(number -> transaction())
+                                .mapToObj(number -> transaction(next * load.transactions() + number))
                                 .toList();
                 last = signer.make(next, BlockHash.ofHeader(last.getHeader()), entries, 0);
             }
@@ -117,7 +131,8 @@ record ValidChains(Path folder, NetworkMaterial material) {
             return last;
         }
 
-        private ByteString transaction() {
+        private ByteString transaction(long number) {
+            DefinedChaincode chaincode = users.get((int) (number % users.size()));
             ChaincodeChanges changes = chaincode.changes().read(newKey(), null);
             for (int write = 0; write < load.writes(); write++) {
                 changes.write(newKey(), newValue(load.valueBytes()));

@@ -52,6 +52,13 @@ final class ValidateCommand implements Callable<Integer> {
     private int writes;
 
     @Option(
+            names = "--clients",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Different identities that submit the transactions, in turns (${DEFAULT-VALUE}).")
+    private int clients;
+
+    @Option(
             names = "--endorse",
             description = "Also measure endorsement: the peer first endorses the transactions, using chaincode as"
                     + " a service. A Go peer needs Fabric's ccaas builder for this.")
@@ -72,6 +79,9 @@ final class ValidateCommand implements Callable<Integer> {
         if (wanted < 1 || writes < 0) {
             throw new WrongUsage("--transactions must be at least 1, and --writes not negative");
         }
+        if (clients < 1 || (byPeer && clients > 1)) {
+            throw new WrongUsage("--clients must be at least 1, and cannot be combined with --endorse or --private");
+        }
         if (byPeer && wanted > MAX_ENDORSED) {
             throw new WrongUsage("the peer endorses at most " + MAX_ENDORSED + " transactions; lower --transactions");
         }
@@ -82,7 +92,8 @@ final class ValidateCommand implements Callable<Integer> {
             if (!chain.exist()) {
                 ValidChains.Load load = byPeer
                         ? ValidChains.Load.NONE
-                        : new ValidChains.Load(blocks, ValidationSpeed.BLOCK_TRANSACTIONS, writes, VALUE_BYTES);
+                        : new ValidChains.Load(
+                                blocks, ValidationSpeed.BLOCK_TRANSACTIONS, writes, VALUE_BYTES, clients);
                 int port = Ports.free();
                 output.during(() -> "generating the chain", () -> chain.make(port, 1, load));
             }

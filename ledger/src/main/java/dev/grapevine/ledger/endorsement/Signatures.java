@@ -5,6 +5,7 @@ import dev.grapevine.crypto.config.Msps;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.proto.MspId;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /**
@@ -31,33 +34,39 @@ public final class Signatures {
     /** By the digest of the serialised identity, which is quicker to compute than its hash code, and which nobody can make collide. */
     private final Map<ByteString, Optional<Signer>> remembered = new ConcurrentHashMap<>();
 
+    private record Claim(Signer signer, BooleanSupplier isGood) {}
+
     public Signatures(Msps msps) {
         this.msps = msps;
     }
 
-    /** Whether this is the signature of a valid member of the channel. */
-    public boolean isByMember(SignedData signed) {
-        return !signed.signature().isEmpty()
-                && signer(signed.identity())
-                        .filter(signer -> signer.isValid() && signer.hasSigned(signed))
-                        .isPresent();
+    /** Adds a signature to a batch. The result says whether it is the signature of a valid member of the channel. */
+    public BooleanSupplier isByMember(SignedData signed, SignatureBatch batch) {
+        Optional<Signer> member = signed.signature().isEmpty()
+                ? Optional.empty()
+                : signer(signed.identity()).filter(Signer::isValid);
+        return member.isPresent() ? member.get().hasSigned(signed, batch) : () -> false;
     }
 
     /**
-     * Those whose signatures are good, each once, in the order of the signatures. A bad signature does not use its signer up: a good
-     * one may follow.
+     * Adds signatures to a batch. The result lists those whose signatures are good, each once, in the order of the signatures. A bad signature does
+     * not use its signer up: a good one may follow.
      */
-    public List<Signer> signers(List<SignedData> signatures) {
-        List<Signer> signers = new ArrayList<>(signatures.size());
+    public Supplier<List<Signer>> signers(List<SignedData> signatures, SignatureBatch batch) {
+        List<Claim> claims = new ArrayList<>(signatures.size());
         for (SignedData signed : signatures) {
-            Optional<Signer> signer = signer(signed.identity());
-            if (signer.isPresent()
-                    && !signers.contains(signer.get())
-                    && signer.get().hasSigned(signed)) {
-                signers.add(signer.get());
-            }
+            signer(signed.identity())
+                    .ifPresent(signer -> claims.add(new Claim(signer, signer.hasSigned(signed, batch))));
         }
-        return signers;
+        return () -> {
+            List<Signer> signers = new ArrayList<>(claims.size());
+            for (Claim claim : claims) {
+                if (!signers.contains(claim.signer()) && claim.isGood().getAsBoolean()) {
+                    signers.add(claim.signer());
+                }
+            }
+            return signers;
+        };
     }
 
     private Optional<Signer> signer(ByteString serialized) {

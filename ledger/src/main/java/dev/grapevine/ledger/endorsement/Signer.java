@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.proto.MspId;
+import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 
 /** An identity of the channel whose signatures can be checked. Two signers are equal if they have the same certificate of one organisation. */
@@ -24,8 +26,8 @@ public final class Signer implements Signatory {
         return identity.validate().isEmpty();
     }
 
-    boolean hasSigned(SignedData signed) {
-        return identity.verify(signed.signature(), signed.data());
+    BooleanSupplier hasSigned(SignedData signed, SignatureBatch batch) {
+        return identity.verifyIn(batch, signed.signature(), signed.data());
     }
 
     @Override

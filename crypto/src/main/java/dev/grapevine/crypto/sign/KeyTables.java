@@ -1,0 +1,172 @@
+package dev.grapevine.crypto.sign;
+
+import com.google.protobuf.ByteString;
+import java.security.interfaces.ECPublicKey;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which keys get a table of {@linkplain Multiples multiples}. This class is safe from any thread.
+ *
+ * <p>Building a table and trying it on an invalid signature both cost time. An account limits that cost to the time that tables have saved, plus one
+ * percent of the provider's time, so no sequence of keys and signatures makes verification noticeably slower than the provider alone.
+ */
+final class KeyTables {
+    /** The system property that switches the tables off with the value {@code false}. */
+    static final String PROPERTY = "grapevine.signatures.tables";
+    /** A table costs about as much as it saves on this number of signatures. */
+    static final int SIGHTINGS = 512;
+
+    static final int KEY_WIDTH = 10;
+    static final int GENERATOR_WIDTH = 12;
+
+    private static final Logger LOG = LoggerFactory.getLogger(KeyTables.class);
+    private static final long MAX_BYTES = 32 << 20;
+    private static final int SHARE_OF_HEAP = 16;
+
+    /** The account counts in hundredths of a verification by the native provider. Saving and waste are those of a signature outside a batch. */
+    private static final int ALLOWANCE = 1;
+
+    private static final int SAVING = 25;
+    private static final int WASTE = 75;
+    private static final int TABLE_COST = 30_000;
+    static final int TABLES_ON_CREDIT = 16;
+    private static final int MAX_CREDIT = TABLES_ON_CREDIT * TABLE_COST;
+
+    /** The curve is loaded, and the self-test runs, when the first key has earned a table. Short-lived commands never get that far. */
+    private static final class Shared {
+        static final boolean WORKS = works();
+        static final Multiples GENERATOR = new Multiples(TableCheck.CURVE.getG(), GENERATOR_WIDTH);
+
+        private static boolean works() {
+            try {
+                if (TableCheck.passesSelfTest()) {
+                    return true;
+                }
+                LOG.warn("Signature tables failed their self-test and are not used");
+            } catch (RuntimeException | LinkageError e) {
+                LOG.warn("Signature tables do not work with this Bouncy Castle and are not used: {}", e.toString());
+            }
+            return false;
+        }
+    }
+
+    private static final class Entry {
+        final Multiples table;
+        long lastUse;
+
+        Entry(Multiples table, long lastUse) {
+            this.table = table;
+            this.lastUse = lastUse;
+        }
+    }
+
+    private final int capacity;
+    private final int width;
+    /** The tables by their encoded keys, with the least recently used one first. */
+    private final Map<ByteString, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+    /** The number of verifications so far serves as the clock. */
+    private long now;
+
+    private long credit = MAX_CREDIT;
+
+    /** @param capacity the number of keys that can have a table at the same time */
+    KeyTables(int capacity, int width) {
+        this.capacity = capacity;
+        this.width = width;
+    }
+
+    /** Returns tables within this JVM's memory budget, or without any room if the system property switches them off. */
+    static KeyTables withinBudget() {
+        long bytes = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
+        boolean off = "false".equalsIgnoreCase(System.getProperty(PROPERTY));
+        return new KeyTables(off ? 0 : (int) (bytes / Multiples.bytes(KEY_WIDTH)), KEY_WIDTH);
+    }
+
+    /** Returns an object that counts the signatures of a key. All such objects for one key share its table. */
+    Key of(ECPublicKey key) {
+        return new Key(key);
+    }
+
+    final class Key {
+        private final ECPublicKey key;
+        private final ByteString encoded;
+        private int sightings;
+        private long firstSighting;
+
+        private Key(ECPublicKey key) {
+            this.key = key;
+            this.encoded = ByteString.copyFrom(key.getEncoded());
+        }
+
+        /** Returns the table for the next signature, or null if the provider has to verify it. An unfinished table grows by one row. */
+        @Nullable
+        Multiples table() {
+            Multiples table = capacity == 0 ? null : use(encoded);
+            if (table == null || table.isComplete()) {
+                return table;
+            }
+            (generator().isComplete() ? table : generator()).grow();
+            return null;
+        }
+
+        void noteAttempt(boolean proven) {
+            book(proven ? SAVING : -WASTE);
+        }
+
+        /** Notes that the provider has accepted a signature for which there was no table. */
+        void noteSighting() {
+            if (capacity > 0 && hasEarnedTable(this) && Shared.WORKS && TableCheck.supports(key)) {
+                admit(this);
+            }
+        }
+    }
+
+    /** Returns the generator's table, which is complete before any key's table is. */
+    static Multiples generator() {
+        return Shared.GENERATOR;
+    }
+
+    /** Returns the table of a key, unless it has none or the account is in debt. */
+    private synchronized @Nullable Multiples use(ByteString key) {
+        now++;
+        book(ALLOWANCE);
+        Entry entry = entries.get(key);
+        if (entry == null) {
+            return null;
+        }
+        entry.lastUse = now;
+        return credit > 0 ? entry.table : null;
+    }
+
+    private synchronized void book(int amount) {
+        credit = Math.min(MAX_CREDIT, credit + amount);
+    }
+
+    private synchronized boolean hasEarnedTable(Key key) {
+        if (key.sightings == 0) {
+            key.firstSighting = now;
+        }
+        key.sightings = (key.sightings + 1) % SIGHTINGS;
+        return key.sightings == 0;
+    }
+
+    /** A full budget gives up only a table that was idle while the new key earned its own, so that busy keys do not displace each other in turns. */
+    private synchronized void admit(Key key) {
+        if (credit < TABLE_COST || entries.containsKey(key.encoded)) {
+            return;
+        }
+        if (entries.size() == capacity) {
+            Map.Entry<ByteString, Entry> idlest = entries.entrySet().iterator().next();
+            if (idlest.getValue().lastUse > key.firstSighting) {
+                return;
+            }
+            entries.remove(idlest.getKey());
+        }
+        credit -= TABLE_COST;
+        entries.put(key.encoded, new Entry(new Multiples(TableCheck.point(key.key.getW()), width), now));
+    }
+}

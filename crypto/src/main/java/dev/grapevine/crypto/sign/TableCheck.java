@@ -1,0 +1,110 @@
+package dev.grapevine.crypto.sign;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Sha256;
+import java.math.BigInteger;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.ECParameterSpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.bouncycastle.asn1.x9.X9ECParameters;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.math.ec.ECPoint;
+import org.bouncycastle.util.BigIntegers;
+
+/** The ECDSA equation on the curve P-256, evaluated with tables of multiples. It can show that a signature is valid, but never that one is invalid. */
+final class TableCheck {
+    static final X9ECParameters CURVE = CustomNamedCurves.getByName("secp256r1");
+    private static final BigInteger ORDER = CURVE.getN();
+    private static final ThreadLocal<List<PointSum>> SUMS = ThreadLocal.withInitial(ArrayList::new);
+
+    /** A claim says that the key with this table has made a signature of a digest. */
+    record Claim(Multiples key, EcdsaSignature signature, ByteString digest) {}
+
+    private TableCheck() {}
+
+    /** Says whether a key is on the curve P-256, with its usual generator. */
+    static boolean supports(ECPublicKey key) {
+        ECParameterSpec parameters = key.getParams();
+        return parameters.getOrder().equals(ORDER)
+                && parameters.getCurve().getB().equals(CURVE.getCurve().getB().toBigInteger())
+                && point(parameters.getGenerator()).equals(CURVE.getG())
+                && point(key.getW()).isValid();
+    }
+
+    static ECPoint point(java.security.spec.ECPoint point) {
+        return CURVE.getCurve().createPoint(point.getAffineX(), point.getAffineY());
+    }
+
+    /**
+     * Says for each claim whether the tables prove it. They fail to prove a valid signature if an addition is exceptional, or if the x coordinate of
+     * the result is not below the group's order.
+     */
+    static boolean[] prove(Multiples generator, List<Claim> claims) {
+        List<PointSum> reused = SUMS.get();
+        while (reused.size() < claims.size()) {
+            reused.add(new PointSum());
+        }
+        List<PointSum> sums = reused.subList(0, claims.size());
+        for (int index = 0; index < claims.size(); index++) {
+            collectTerms(generator, claims.get(index), sums.get(index));
+        }
+        PointSum.evaluate(sums);
+        boolean[] proven = new boolean[claims.size()];
+        for (int index = 0; index < proven.length; index++) {
+            BigInteger r = claims.get(index).signature().r();
+            proven[index] = isScalar(r) && sums.get(index).hasX(r);
+        }
+        return proven;
+    }
+
+    /** A claim whose numbers are out of range gets no terms, and so no result. */
+    private static void collectTerms(Multiples generator, Claim claim, PointSum sum) {
+        sum.clear();
+        BigInteger r = claim.signature().r();
+        BigInteger s = claim.signature().s();
+        if (isScalar(r) && isScalar(s) && claim.digest().size() == Sha256.LENGTH) {
+            BigInteger inverse = BigIntegers.modOddInverseVar(ORDER, s);
+            BigInteger digest = new BigInteger(1, claim.digest().toByteArray());
+            generator.addTo(sum, digest.multiply(inverse).mod(ORDER));
+            claim.key().addTo(sum, r.multiply(inverse).mod(ORDER));
+        }
+    }
+
+    private static boolean isScalar(BigInteger number) {
+        return number.signum() > 0 && number.compareTo(ORDER) < 0;
+    }
+
+    /** The self-test signs with Bouncy Castle's points. Small tables must prove that signature, and none of its altered forms. */
+    static boolean passesSelfTest() {
+        ByteString digest = Sha256.of(ByteString.copyFromUtf8("grapevine"));
+        BigInteger message = new BigInteger(1, digest.toByteArray());
+        BigInteger secret = message.pow(2).mod(ORDER);
+        BigInteger nonce = message.pow(3).mod(ORDER);
+        BigInteger r =
+                CURVE.getG().multiply(nonce).normalize().getAffineXCoord().toBigInteger();
+        BigInteger s = message.add(r.multiply(secret))
+                .multiply(nonce.modInverse(ORDER))
+                .mod(ORDER);
+        Multiples generator = complete(CURVE.getG(), 3);
+        Multiples key = complete(CURVE.getG().multiply(secret), 3);
+        boolean[] proven = prove(
+                generator,
+                List.of(
+                        new Claim(key, new EcdsaSignature(r, s), Sha256.of(digest)),
+                        new Claim(key, new EcdsaSignature(r.flipBit(0), s), digest),
+                        new Claim(key, new EcdsaSignature(r, s), digest),
+                        new Claim(key, new EcdsaSignature(r, s.flipBit(0)), digest),
+                        new Claim(generator, new EcdsaSignature(r, s), digest)));
+        return Arrays.equals(proven, new boolean[] {false, false, true, false, false});
+    }
+
+    static Multiples complete(ECPoint point, int width) {
+        Multiples table = new Multiples(point, width);
+        while (!table.isComplete()) {
+            table.grow();
+        }
+        return table;
+    }
+}
