@@ -10,6 +10,9 @@ import dev.grapevine.crypto.generate.SignedEnvelope;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.data.Scope;
 import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.access.KeyValue;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.storage.FileDataStorage;
 import dev.grapevine.orderer.DevelopmentOrderer;
@@ -54,6 +57,8 @@ class EarlierVersionsTest {
                 + " 5281ea1bd169d2a73544d34bf3cbd7bb16ac83b795db7db7532e29ffa3e79fc9",
         "4ffc1cf2, third, 17, 2806fc0242ad5b1f2c2615f6285f1c131930b81dde592f26520e2241931a12a2,"
                 + " b38b8e24c6045c81e4696db41947bab415bfb7b2035cfbdd5f19b92a3880055b",
+        "72075693, third, 10, 5170575f3b40ba9e34c9d492536b707071e9971e8157f4712f38d63edde746ff,"
+                + " 7c1cff0284c1809207048417ef683c39b239622bd666f08c4d2c42e287c1fe1c",
     })
     void haveAllThatWasStoredAndGoOn(String version, ChannelId channel, int height, String hash, String commitHash)
             throws Exception {
@@ -100,6 +105,39 @@ class EarlierVersionsTest {
             ServedChannel channel =
                     peer.parts().channels().open().find("recorded").orElseThrow();
             assertThat(channel.ledger().snapshots().orElseThrow().pending()).containsExactly(1000L);
+        }
+    }
+
+    @Test
+    void havePrivateDataAndIndexes() throws Exception {
+        RecordedNetwork.unpack("releases/72075693.zip", folder);
+        PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
+        try (resources;
+                GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
+            peer.start().join();
+
+            ServedChannel channel = peer.parts().channels().open().find("third").orElseThrow();
+            ChannelLedger ledger = channel.readable();
+            assertThat(ledger.query("notes", "{\"selector\":{\"n\":2}}", 10, "")
+                            .join()
+                            .results())
+                    .map(KeyValue::key)
+                    .containsExactly("a");
+            assertThat(channel.ledger()
+                            .indexes()
+                            .orElseThrow()
+                            .catalog()
+                            .of("notes")
+                            .indexes())
+                    .hasSize(2);
+            assertThat(ledger.getPrivate("notes", "prices", "a").join()).isPresent();
+            assertThat(ledger.getPrivate("notes", "prices", "gone").join()).isEmpty();
+            assertThat(channel.ledger().privateData().orElseThrow().missing(null, 10))
+                    .map(set -> set.id().block())
+                    .containsExactly(8L);
+            assertThat(ledger.history("notes", "large", 10).join())
+                    .map(change -> change.value().size())
+                    .containsExactly(3000);
         }
     }
 
