@@ -49,7 +49,11 @@ public record PeerOptions(NodeOptions node, PeerSettings settings, ServiceSettin
 
     /** Where snapshots of ledgers go. */
     Path snapshots() {
-        return services.snapshots().orElseGet(() -> node.storage().resolve("snapshots"));
+        return snapshots(node.storage(), services);
+    }
+
+    static Path snapshots(Path storage, ServiceSettings services) {
+        return services.snapshots().orElseGet(() -> storage.resolve("snapshots"));
     }
 
     /** The same with some settings changed. */

@@ -1,5 +1,6 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
@@ -7,12 +8,19 @@ import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
+import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +45,14 @@ public final class StoppedPeer {
         void run(StoppedPeer peer) throws IOException;
     }
 
-    private StoppedPeer(PeerOptions options, FolderLock lock, LedgerDirectory ledgers) {
+    private StoppedPeer(
+            Path directory, Path snapshots, ServiceSettings services, FolderLock lock, LedgerDirectory ledgers) {
         this.lock = lock;
         this.ledgers = ledgers;
-        this.validation = PeerParts.validation(options, Runnable::run);
-        this.takeover = new Takeover(options.node().storage(), options.snapshots(), ledgers, validation);
+        // No operation validates a block, so the provider is never asked.
+        this.validation =
+                new ValidationSettings(services.stateDatabase(), SignatureProvider.bouncyCastle(), Runnable::run);
+        this.takeover = new Takeover(directory, snapshots, ledgers, validation);
     }
 
     /**
@@ -50,15 +61,23 @@ public final class StoppedPeer {
      * @throws IOException if a peer or another command is using the directory, or the operation fails
      */
     public static void change(PeerOptions options, Operation operation) throws IOException {
-        Path directory = options.node().storage();
+        change(options.node().storage(), options.services(), operation);
+    }
+
+    /** The same without the peer's identity, which no operation needs: as in Fabric, the commands work in a shell that is set up for a client. */
+    public static void change(PeerConfiguration configuration, Operation operation) throws IOException {
+        change(configuration.node().fileSystemPath(), configuration.services(), operation);
+    }
+
+    private static void change(Path directory, ServiceSettings services, Operation operation) throws IOException {
+        Path snapshots = PeerOptions.snapshots(directory, services);
         PrivateFiles.createFolder(directory);
         try (FolderLock lock = FolderLock.tryTake(directory, FolderFormat.CURRENT)
                         .orElseThrow(() -> new IOException(
                                 BUSY + "lock is already acquired on file " + directory.resolve("lock")));
                 GoPeerLock goPeer = GoPeerLock.take(directory);
-                LedgerDirectory ledgers =
-                        LedgerDirectory.open(directory.resolve("ledgers"), options.snapshots(), Meters.NONE)) {
-            operation.run(new StoppedPeer(options, lock, ledgers));
+                LedgerDirectory ledgers = LedgerDirectory.open(directory.resolve("ledgers"), snapshots, Meters.NONE)) {
+            operation.run(new StoppedPeer(directory, snapshots, services, lock, ledgers));
         } catch (GoPeerLock.HeldException e) {
             throw new IOException(BUSY + e.getMessage(), e);
         }
@@ -100,27 +119,101 @@ public final class StoppedPeer {
 
     /** Drops the state, history and indexes of all channels. The next start validates the stored blocks again. */
     public void rebuildDatabases() throws IOException {
-        lock.claim();
-        List<ChannelId> channels = ledgers.joined();
-        List<ChannelId> fromSnapshots =
-                channels.stream().filter(ledgers::beganWithSnapshot).toList();
-        if (!fromSnapshots.isEmpty()) {
-            throw new IOException("cannot rebuild databases because the peer contains channel(s) " + fromSnapshots
-                    + " that were bootstrapped from snapshot");
-        }
-        for (ChannelId channel : channels) {
+        requireWholeChains("rebuild databases", activeAndPaused());
+        for (ChannelId channel : ledgers.joined()) {
             ledgers.clearState(channel, validation);
             LOG.info("Dropped the state, which the next start rebuilds: channel={}", channel);
         }
     }
 
-    private ChannelId existing(String name, String context) throws IOException {
-        if (ChannelId.isLegal(name)) {
-            ChannelId channel = new ChannelId(name);
-            if (ledgers.contains(channel) || ledgers.marks().has(channel, Mark.PAUSED) || takeover.offers(channel)) {
-                return channel;
+    /**
+     * Removes a channel's blocks after {@code block}, and drops its state. The private data stays. The next start fetches the blocks again, and
+     * endorses nothing until it has them all.
+     *
+     * @param block unsigned
+     */
+    public void rollback(String name, long block) throws IOException {
+        ChannelId channel = find(name).orElseThrow(() -> new IOException("ledgerID [" + name + "] does not exist"));
+        SortedSet<ChannelId> channels = activeAndPaused();
+        channels.add(channel);
+        requireWholeChains("rollback any channel", channels);
+        long last = height(channel) - 1;
+        // The command succeeds again if it was killed after its last write.
+        boolean isRepeated = block == last && ledgers.preResetHeight(channel).read() > last + 1;
+        if (!isRepeated && (last < 0 || Long.compareUnsigned(block, last) >= 0)) {
+            throw new IOException("target block number [" + Long.toUnsignedString(block)
+                    + "] should be less than the biggest block number [" + Math.max(last, 0) + "]");
+        }
+        shorten(channel, block + 1);
+        LOG.info("The channel [{}] has been successfully rolled back to the block number [{}]", channel, block);
+    }
+
+    /** Rolls all channels back to their genesis blocks. */
+    public void reset() throws IOException {
+        SortedSet<ChannelId> channels = activeAndPaused();
+        requireWholeChains("reset channels", channels);
+        for (ChannelId channel : channels) {
+            shorten(channel, 1);
+        }
+        LOG.info("All channel ledgers have been successfully reset to the genesis block");
+    }
+
+    /** Whichever step a kill interrupts, the peer has either its old blocks or the record of its old height. */
+    private void shorten(ChannelId channel, long height) throws IOException {
+        long former = height(channel);
+        if (storedHeight(channel) < height) {
+            takeover.copyBelow(channel, height);
+        }
+        if (former > height) {
+            ledgers.preResetHeight(channel).raise(former);
+        }
+        ledgers.truncate(channel, height, validation);
+    }
+
+    /** The height that a channel would have at the next start. */
+    private long height(ChannelId channel) throws IOException {
+        return Math.max(storedHeight(channel), takeover.offeredHeight(channel));
+    }
+
+    private long storedHeight(ChannelId channel) {
+        return ledgers.contains(channel) ? ledgers.height(channel) : 0;
+    }
+
+    private SortedSet<ChannelId> activeAndPaused() throws IOException {
+        SortedSet<ChannelId> channels = new TreeSet<>(ledgers.joined());
+        channels.addAll(takeover.pending());
+        return channels;
+    }
+
+    /** Claims the directory first, since opening a ledger upgrades it. */
+    private void requireWholeChains(String action, Set<ChannelId> channels) throws IOException {
+        lock.claim();
+        List<String> partial = new ArrayList<>();
+        for (ChannelId channel : channels) {
+            if (ledgers.contains(channel) ? ledgers.beganWithSnapshot(channel) : !takeover.hasGenesis(channel)) {
+                partial.add(channel.name());
             }
         }
-        throw new IOException(context + "cannot update ledger status, ledger [" + name + "] does not exist");
+        if (!partial.isEmpty()) {
+            throw new IOException("cannot " + action + " because the peer contains channel(s) ["
+                    + String.join(" ", partial) + "] that were bootstrapped from snapshot or pruned");
+        }
+    }
+
+    private Optional<ChannelId> find(String name) throws IOException {
+        if (!ChannelId.isLegal(name)) {
+            return Optional.empty();
+        }
+        ChannelId channel = new ChannelId(name);
+        return ledgers.contains(channel) || takeover.offers(channel) ? Optional.of(channel) : Optional.empty();
+    }
+
+    private ChannelId existing(String name, String context) throws IOException {
+        if (ChannelId.isLegal(name) && ledgers.marks().has(new ChannelId(name), Mark.PAUSED)) {
+            return new ChannelId(name);
+        }
+        return find(name)
+                .orElseThrow(() ->
+                        new IOException(context + "cannot update ledger status, ledger [" + name + "] does not exist"));
     }
 }

@@ -4,23 +4,37 @@ import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.endorse.Purpose;
+import dev.grapevine.chaincode.proposal.ProposalException;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.rocks.ChannelMarks;
+import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.services.ScriptedPeer;
+import dev.grapevine.services.TestProposal;
+import dev.grapevine.services.endorser.EndorserService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The offline commands, in the directory of a Go peer with 31 blocks of {@code lab} and 4 of {@code other}. */
 @Tag("system")
@@ -69,7 +83,9 @@ class StoppedPeerTest {
     }
 
     private static Block validated(GossipPeer peer, ChannelId channel, long number) {
-        eventually(() -> assertThat(ledger(peer, channel).validatedHeight()).isGreaterThan(number));
+        RocksLedger ledger = ledger(peer, channel);
+        eventually(() -> assertThat(Math.min(ledger.validatedHeight(), ledger.settledHeight()))
+                .isGreaterThan(number));
         return peer.block(channel, number).join().orElseThrow();
     }
 
@@ -162,11 +178,142 @@ class StoppedPeerTest {
         }
     }
 
+    /** Returns the blocks of {@code lab} as a peer serves them that has taken the directory over. */
+    private List<Block> takeOver() throws IOException {
+        try (GossipPeer peer = start()) {
+            return LongStream.rangeClosed(0, 30)
+                    .mapToObj(number -> validated(peer, LAB, number))
+                    .toList();
+        }
+    }
+
+    private static void add(GossipPeer peer, List<Block> blocks) {
+        blocks.forEach(block -> peer.addBlock(LAB, block.getHeader().getNumber(), block.toByteString())
+                .join());
+        blocks.forEach(block ->
+                assertThat(validated(peer, LAB, block.getHeader().getNumber())).isEqualTo(block));
+    }
+
+    private static boolean endorses(GossipPeer peer) throws ProposalException {
+        ScriptedPeer open = new ScriptedPeer();
+        TestProposal info =
+                new TestProposal("a reader", "qscc", List.of(ByteString.copyFromUtf8("GetChainInfo"), LAB.bytes()));
+        info.channel.setChannelId(LAB.name());
+        return new EndorserService(
+                        peer.parts().channels().open(), open, open, HandmadeChannel.PEER1, open, ScriptedPeer.ENDORSER)
+                .process(UnpackedProposal.unpack(info.signed()), Purpose.ENDORSEMENT)
+                .handle((response, failure) -> {
+                    if (failure != null) {
+                        assertThat(failure)
+                                .hasMessage("UNKNOWN: endorse requests are blocked while ledgers are being rebuilt");
+                    }
+                    return failure == null;
+                })
+                .join();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRollbackBlocksEndorsementUntilTheSameBlocksAreBack(boolean takenOver) throws Exception {
+        List<Block> blocks = takeOver();
+        if (!takenOver) {
+            PrivateFiles.deleteTree(data.resolve("ledgers"));
+        }
+
+        change(peer -> peer.rollback("lab", 20));
+        change(peer -> peer.rollback("lab", 20));
+        change(peer -> peer.rollback("lab", 6));
+
+        assertThat(data.resolve("ledgers/lab/__preResetHeight")).hasContent("31");
+        try (GossipPeer peer = start()) {
+            assertThat(validated(peer, LAB, 6)).isEqualTo(blocks.get(6));
+            assertThat(ledger(peer, LAB).height()).isEqualTo(7);
+            assertThat(ledger(peer, OTHER).height()).isEqualTo(4);
+            add(peer, blocks.subList(7, 30));
+            assertThat(endorses(peer)).isFalse();
+            assertThatThrownBy(ledger(peer, LAB)::moment).hasMessageContaining("30 of 31 blocks");
+
+            add(peer, blocks.subList(30, 31));
+
+            eventually(() -> assertThat(ledger(peer, LAB).preResetHeight()).isZero());
+            assertThat(endorses(peer)).isTrue();
+            assertThat(data.resolve("ledgers/lab/__preResetHeight")).doesNotExist();
+            assertThat(ledger(peer, LAB).chain().verify().blocks()).isEqualTo(31);
+            eventually(() -> assertThat(
+                            ledger(peer, LAB).privateData().orElseThrow().missingCounts())
+                    .isEmpty());
+        }
+    }
+
+    @Test
+    void aRepeatedResetFinishesOneThatWasKilledAfterItRecordedAHeight() throws Exception {
+        List<Block> blocks = takeOver();
+        new PreResetHeight(data.resolve("ledgers/lab")).raise(31);
+
+        change(StoppedPeer::reset);
+        change(StoppedPeer::reset);
+
+        try (GossipPeer peer = start()) {
+            assertThat(ledger(peer, OTHER).height()).isOne();
+            assertThat(ledger(peer, LAB).height()).isOne();
+            add(peer, blocks.subList(1, 31));
+            assertThat(endorses(peer)).isFalse();
+
+            peer.leave(OTHER).join().value();
+
+            eventually(() -> assertThat(ledger(peer, LAB).preResetHeight()).isZero());
+            assertThat(endorses(peer)).isTrue();
+        }
+    }
+
+    @Test
+    void theRollbackOfAGoPeerStillBlocksEndorsementAfterTheTakeover() throws Exception {
+        new PreResetHeight(data.resolve("ledgersData/chains/chains/lab")).raise(40);
+
+        try (GossipPeer peer = start()) {
+            assertThat(ledger(peer, LAB).height()).isEqualTo(31);
+            assertThat(endorses(peer)).isFalse();
+        }
+    }
+
+    @Test
+    void aChannelThatTheGoPeerHasPausedStaysPausedAfterARollback() throws IOException {
+        RecordedNetwork.unpack("go-peer/v3.1.5-restarted.zip", data);
+        Files.delete(data.resolve("ledgersData/ledgerProvider/000001.log"));
+
+        change(peer -> peer.rollback("other", 1));
+
+        try (GossipPeer peer = start()) {
+            assertThat(peer.channels()).containsExactly(LAB);
+            assertThat(ledger(peer, LAB).preResetHeight()).isZero();
+        }
+    }
+
+    @Test
+    void aRefusedRollbackOrResetChangesNoChannel() throws IOException {
+        assertThatThrownBy(() -> change(peer -> peer.rollback("lab", 30)))
+                .hasMessage("target block number [30] should be less than the biggest block number [30]");
+        assertThatThrownBy(() -> change(peer -> peer.rollback("lab", -1)))
+                .hasMessageStartingWith("target block number [18446744073709551615]");
+
+        // A Go peer that has just joined from a snapshot has an empty block file.
+        Files.write(data.resolve("ledgersData/chains/chains/other/blockfile_000000"), new byte[0]);
+        assertThatThrownBy(() -> change(peer -> peer.rollback("lab", 3)))
+                .hasMessageStartingWith("cannot rollback any channel because the peer contains channel(s) [other] that"
+                        + " were bootstrapped from snapshot");
+        assertThatThrownBy(() -> change(StoppedPeer::reset)).hasMessageStartingWith("cannot reset channels because");
+
+        assertThat(data.resolve("ledgers")).isEmptyDirectory();
+    }
+
     @Test
     void anUnknownChannelIsRefusedWithoutClaimingTheDirectory() {
         assertThatThrownBy(() -> change(peer -> peer.pause("absent")))
                 .hasMessage("cannot update ledger status, ledger [absent] does not exist");
         assertThatThrownBy(() -> change(peer -> peer.unjoin("../ledgersData"))).hasMessageEndingWith("does not exist");
+        assertThatThrownBy(() -> change(peer -> peer.resume("absent"))).hasMessageEndingWith("does not exist");
+        assertThatThrownBy(() -> change(peer -> peer.rollback("absent", 0)))
+                .hasMessage("ledgerID [absent] does not exist");
 
         assertThat(data.resolve("format")).doesNotExist();
     }
@@ -174,7 +321,15 @@ class StoppedPeerTest {
     @Test
     void aRunningPeerExcludesTheCommandsAndAGoPeer() throws IOException {
         try (GossipPeer running = start()) {
-            assertThatThrownBy(() -> change(peer -> peer.unjoin("lab"))).hasMessageStartingWith(BUSY);
+            for (StoppedPeer.Operation operation : List.<StoppedPeer.Operation>of(
+                    peer -> peer.pause("lab"),
+                    peer -> peer.resume("lab"),
+                    peer -> peer.unjoin("lab"),
+                    peer -> peer.rollback("lab", 0),
+                    StoppedPeer::reset,
+                    StoppedPeer::rebuildDatabases)) {
+                assertThatThrownBy(() -> change(operation)).hasMessageStartingWith(BUSY);
+            }
             assertThatThrownBy(() -> GoPeerLock.take(data)).isInstanceOf(GoPeerLock.HeldException.class);
         }
 

@@ -50,6 +50,11 @@ public final class ServedChannels implements JoinedChannels {
         return List.copyOf(open.values());
     }
 
+    /** Whether a channel has yet to reach the height that it had before a rollback. */
+    public boolean isAnyRolledBack() {
+        return open.values().stream().anyMatch(channel -> channel.ledger().preResetHeight() > 0);
+    }
+
     /** The channels that could not be opened, with the reasons. */
     public Map<ChannelId, String> unopened() {
         return new TreeMap<>(unopened);

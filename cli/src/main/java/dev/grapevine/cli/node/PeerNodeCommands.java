@@ -2,7 +2,6 @@ package dev.grapevine.cli.node;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.ledger.chain.LedgerException;
-import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.proto.Printable;
@@ -88,34 +87,37 @@ final class PeerNodeCommands implements Runnable {
         });
     }
 
-    @Command(name = "reset", description = "Not supported.")
+    @Command(name = "reset", description = "Roll all channels back to their genesis blocks.")
     void reset() {
-        refuse("reset");
+        change(StoppedPeer::reset);
     }
 
-    @Command(name = "rollback", description = "Not supported.")
-    @SuppressWarnings("UnusedVariable") // the options are accepted so that the user sees the real obstacle
+    @Command(name = "rollback", description = "Remove a channel's newest blocks, which the next start fetches again.")
     void rollback(
             @Mixin Channel channel,
             @Option(
                             names = {"-b", "--blockNumber"},
                             paramLabel = "N",
+                            defaultValue = "0",
                             description = "The last block to keep.")
-                    long block) {
-        refuse("rollback");
+                    String block) {
+        long number = unsigned(block);
+        String name = channel.required();
+        change(peer -> peer.rollback(name, number));
     }
 
-    private static void refuse(String command) {
-        throw new CommandFailure("'peer node " + command + "' is not supported by Grapevine; nothing was changed. Use"
-                + " 'peer node rebuild-dbs' to validate the stored blocks again, or 'peer node unjoin' and a new join"
-                + " to fetch them again");
+    private static long unsigned(String block) {
+        try {
+            return Long.parseUnsignedLong(block);
+        } catch (NumberFormatException e) {
+            throw new CommandFailure("invalid argument \"" + block + "\" for \"-b, --blockNumber\" flag");
+        }
     }
 
     private static void change(StoppedPeer.Operation operation) {
         NodeCommand.activate(new LogbackLevels());
         try {
-            StoppedPeer.change(
-                    PeerOptions.of(NodeCommand.read(coreYaml(), System.getenv(), CoreYaml::readAsFabric)), operation);
+            StoppedPeer.change(NodeCommand.read(coreYaml(), System.getenv(), CoreYaml::readAsFabric), operation);
         } catch (IOException | UncheckedIOException | IllegalArgumentException | LedgerException e) {
             throw new CommandFailure(Printable.reason(e));
         }

@@ -35,8 +35,8 @@ class PeerProgramTest {
             node pause                   | Must supply channel ID
             node resume                  | Must supply channel ID
             node unjoin --channelID=     | Must supply channel ID
-            node reset                   | 'peer node reset' is not supported
-            node rollback -c lab -b 3    | 'peer node rollback' is not supported
+            node rollback -b 3           | Must supply channel ID
+            node rollback -c lab -b -1   | invalid argument "-1" for "-b, --blockNumber" flag
             channel getinfo -c lab       | use 'grapevine channel info'
             lifecycle chaincode commit   | use 'grapevine chaincode deploy'
             lifecycle                    | Set GRAPEVINE_GO_PEER

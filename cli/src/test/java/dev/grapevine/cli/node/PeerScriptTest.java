@@ -130,6 +130,8 @@ class PeerScriptTest {
         eventually(() -> assertThat(output()).contains("Received signal: SIGUSR1", "Thread: name=main"));
         assertThat(get(operations, "/healthz").statusCode()).isEqualTo(200);
 
+        assertThat(offline("reset")).startsWith("1 Error: as another peer node command is executing");
+
         process.destroy();
         assertThat(process.waitFor()).isZero();
         for (String line :
@@ -175,6 +177,22 @@ class PeerScriptTest {
         assertThat(left).as(output()).isEmpty();
         assertThat(builds.resolveSibling("scratch")).isEmptyDirectory();
         assertThat(folder.resolve("detected")).doesNotExist();
+    }
+
+    /** Fabric's own tests run the offline commands with a user's MSP, whose key is not the peer's. */
+    private String offline(String command) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(peer.toString(), "node", command).redirectErrorStream(true);
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
+        builder.environment().put("FABRIC_CFG_PATH", folder.toString());
+        builder.environment()
+                .put("CORE_PEER_MSPCONFIGPATH", "crypto/peerOrganizations/org1.lab/users/Admin@org1.lab/msp");
+        Process process = builder.start();
+        processes.add(process);
+        String error = process.inputReader()
+                .lines()
+                .filter(line -> line.startsWith("Error: "))
+                .collect(Collectors.joining());
+        return process.waitFor() + " " + error;
     }
 
     private void awaitOutput(Process process, String text, Executable meanwhile) throws Throwable {

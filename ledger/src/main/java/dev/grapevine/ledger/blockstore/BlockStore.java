@@ -7,8 +7,10 @@ import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
+import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LedgerFaults;
+import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
@@ -30,9 +32,13 @@ import org.rocksdb.WriteBatch;
 public final class BlockStore extends ChannelDatabase {
     private ChainInfo base = ChainInfo.NONE;
     private long height;
+    private final PreResetHeight preReset;
+    private volatile long preResetHeight;
 
-    private BlockStore(ChannelId channel, Path folder) {
+    private BlockStore(ChannelId channel, Path folder) throws IOException {
         super(channel, folder);
+        this.preReset = ChannelFolders.preResetHeight(folder);
+        this.preResetHeight = preReset.read();
     }
 
     /**
@@ -60,6 +66,7 @@ public final class BlockStore extends ChannelDatabase {
                             + " or the disk lost synced writes",
                     null);
         }
+        new ChainTruncation(this).cleanIndexes();
     }
 
     private void recover(boolean upgraded) {
@@ -81,10 +88,7 @@ public final class BlockStore extends ChannelDatabase {
     public LastBlock lastBlock(long number) {
         return number == base.height() - 1
                 ? new LastBlock(number, base.currentHash(), base.previousHash())
-                : LastBlock.of(parse(
-                                number,
-                                block(number).orElseThrow(() -> damaged("block " + number + " is missing", null)))
-                        .getHeader());
+                : LastBlock.of(load(number).getHeader());
     }
 
     /** Where the chain stood before the first block that is here. */
@@ -95,6 +99,30 @@ public final class BlockStore extends ChannelDatabase {
     /** How many blocks there are, those before the first included. For the thread that writes. */
     public long height() {
         return height;
+    }
+
+    /** The height that the chain has yet to reach again after a rollback; 0 if there is none. */
+    public long preResetHeight() {
+        return preResetHeight;
+    }
+
+    /** Ends the recovery from a rollback, even if the file that records it cannot be deleted. */
+    public void clearPreResetHeight() throws IOException {
+        try {
+            preReset.delete();
+        } finally {
+            preResetHeight = 0;
+        }
+    }
+
+    /** Removes the blocks from {@code newHeight} on, durably. The state must not contain them, and nobody else may use the store. */
+    public void truncate(long newHeight) {
+        ChainTruncation truncation = new ChainTruncation(this);
+        forgetHeight();
+        truncation.removeBlocks(newHeight);
+        height = newHeight;
+        truncation.cleanIndexes();
+        sync();
     }
 
     /** The highest block number present; empty in a database without blocks. */
@@ -116,6 +144,11 @@ public final class BlockStore extends ChannelDatabase {
                 .map(block -> get(Table.VERDICTS, Keys.number(number))
                         .map(verdict -> judged(number, block, verdict))
                         .orElse(block));
+    }
+
+    /** A block that has to be here, as it is served. */
+    public Block load(long number) {
+        return parse(number, block(number).orElseThrow(() -> damaged("block " + number + " is missing", null)));
     }
 
     private ByteString judged(long number, ByteString stored, byte[] verdict) {

@@ -19,6 +19,9 @@ public final class ChainKeys {
     /** Number of the first block whose stored validation codes a rebuild does not take over. */
     public static final byte[] JUDGED_ANEW_FROM = "judged-anew-from".getBytes(StandardCharsets.UTF_8);
 
+    /** Exists while the indexes may still name blocks that a rollback has removed. */
+    static final byte[] STALE_INDEXES = "stale-indexes".getBytes(StandardCharsets.UTF_8);
+
     private ChainKeys() {}
 
     static byte[] base(ChainInfo base) {
@@ -50,6 +53,6 @@ public final class ChainKeys {
 
     /** Whether a transaction's position is in a block before this one. A transaction from a snapshot has none, and counts as earlier. */
     public static boolean isBefore(byte[] place, long block) {
-        return place.length == 0 || Long.compareUnsigned(position(place).block(), block) < 0;
+        return place.length == 0 || Long.compareUnsigned(Keys.number(place), block) < 0;
     }
 }

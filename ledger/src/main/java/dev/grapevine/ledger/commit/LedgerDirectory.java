@@ -10,6 +10,7 @@ import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotFolders;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
+import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.snapshot.SnapshotLoader;
@@ -218,13 +219,36 @@ public final class LedgerDirectory implements AutoCloseable {
         }
     }
 
+    /** The height of a ledger that is not open. */
+    public long height(ChannelId channel) {
+        try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
+            return store.height();
+        }
+    }
+
+    /** The height that a ledger had before a rollback. The ledger reads it when it is opened. */
+    public PreResetHeight preResetHeight(ChannelId channel) {
+        return ChannelFolders.preResetHeight(folders.of(channel));
+    }
+
     /** Drops the state of a ledger that is not open and has all its blocks, in one write. It validates them again when it is opened. */
     public void clearState(ChannelId channel, ValidationSettings validation) {
+        truncate(channel, Long.MAX_VALUE, validation);
+    }
+
+    /**
+     * As {@link #clearState}, and then removes the blocks from {@code height} on. The private data stays, since no other peer may have it. A
+     * crash leaves either all these blocks or none.
+     */
+    public void truncate(ChannelId channel, long height, ValidationSettings validation) {
         try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
             ChannelStores.open(channel, store, validation, Meters.NONE, Instant::now)
                     .state()
                     .clear(0);
             store.sync();
+            if (height < store.height()) {
+                store.truncate(height);
+            }
         }
     }
 

@@ -217,6 +217,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         return validation == null ? 0 : validation.validatedHeight();
     }
 
+    /** The height that the ledger has yet to reach again after a rollback; 0 if there is none. Until then it serves no state. */
+    public long preResetHeight() {
+        return store.preResetHeight();
+    }
+
     /** Why no block from now on will be validated; empty while they are. */
     public Optional<String> obstacle() {
         if (closed.get()) {
@@ -238,7 +243,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
                 .orElseThrow(() -> new IllegalStateException(
                         "channel " + channel + " has no world state: " + obstacle.orElse("")));
         // In this order, since a block may be committed between the two reads.
-        long stored = chain.height();
+        long stored = Math.max(chain.height(), preResetHeight());
         long validated = validatedHeight();
         if (validated < stored) {
             throw new IllegalStateException("the state of channel " + channel + " is being rebuilt: " + validated

@@ -28,6 +28,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,6 +96,15 @@ final class Validation implements BlockWriter {
         this.judged = chain.judgedHeight();
         this.validator = begin();
         this.backlog = new ValidationRun(validator, settings.workers());
+        checkRecovery();
+        if (chain.preResetHeight() > 0) {
+            LOG.warn(
+                    "Endorsement is blocked until a channel has its height from before a rollback: channel={} height={}"
+                            + " neededHeight={}",
+                    channel,
+                    chain.height(),
+                    chain.preResetHeight());
+        }
     }
 
     @Override
@@ -117,7 +127,7 @@ final class Validation implements BlockWriter {
         Verdict<ChannelConfig> config;
         try {
             config = stored == null
-                    ? ChannelConfig.ofBlock(load(0), settings.provider())
+                    ? ChannelConfig.ofBlock(chain.load(0), settings.provider())
                     : ChannelConfig.of(
                             channel, ConfigEnvelope.parseFrom(stored.value()).getConfig(), settings.provider());
         } catch (InvalidProtocolBufferException e) {
@@ -127,11 +137,6 @@ final class Validation implements BlockWriter {
             throw chain.damaged("the configuration in its state is refused: " + config.rejection(), null);
         }
         return config.value();
-    }
-
-    private Block load(long number) {
-        return chain.parse(
-                number, chain.block(number).orElseThrow(() -> chain.damaged("block " + number + " is missing", null)));
     }
 
     ChannelIndexes indexes() {
@@ -249,10 +254,24 @@ final class Validation implements BlockWriter {
     @Override
     public void publish() {
         judged = Math.max(judged, state.savepoint().height());
+        checkRecovery();
         decided.forEach(claims::compare);
         decided.forEach(counts::count);
         listener.accept(List.copyOf(decided));
         decided.clear();
+    }
+
+    private void checkRecovery() {
+        long needed = chain.preResetHeight();
+        if (needed > 0 && Math.min(chain.height(), settledHeight()) >= needed) {
+            try {
+                chain.clearPreResetHeight();
+            } catch (IOException e) {
+                LOG.warn(
+                        "Cannot delete the height from before a rollback: channel={} reason={}", channel, e.toString());
+            }
+            LOG.info("A channel has its height from before a rollback again: channel={} height={}", channel, needed);
+        }
     }
 
     /** Number of blocks that are worked into the state. */
@@ -300,7 +319,7 @@ final class Validation implements BlockWriter {
         Optional<ValidationResult> earlier = backlog.size() == 0 ? chain.earlierJudgement(next) : Optional.empty();
         if (earlier.isPresent()) {
             Optional<ValidatedBlock> taken = validator.commit(
-                    load(next), earlier.get().codes(), earlier.get().commitHash());
+                    chain.load(next), earlier.get().codes(), earlier.get().commitHash());
             if (taken.isPresent()) {
                 return taken.get();
             }
@@ -313,7 +332,7 @@ final class Validation implements BlockWriter {
                     (open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM, Keys.number(next)));
         }
         for (long number = next; backlog.hasRoom() && number < chain.height(); number++) {
-            backlog.add(load(number));
+            backlog.add(chain.load(number));
         }
         return backlog.decide();
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.rocksdb.RocksDBException;
 
@@ -91,7 +92,7 @@ final class PrivateCommit {
         // Where the state is computed anew, the set has been stored or noted since the first time.
         Optional<PrivateSet> set = changes.stored(id);
         if (set.isEmpty() && collection != null && tables.keeps(collection)) {
-            ExpectedSet expected = ExpectedSet.of(hashed.hashes()).without(key -> purges.isPurged(id, key));
+            ExpectedSet expected = expected(hashed, id);
             set = tables.pushed
                     .find(
                             changes.open,
@@ -108,6 +109,14 @@ final class PrivateCommit {
         if (set.isPresent() && hashed.valid()) {
             changes.putValues(id.collection(), set.get(), key -> block.updates().get(id.collection(), key));
         }
+    }
+
+    /** After a rebuild or a rollback, the marks of later purges are there already, and their keys must not come back with an expired set. */
+    private ExpectedSet expected(HashedSet hashed, SetId id) throws RocksDBException {
+        ExpectedSet whole = ExpectedSet.of(hashed.hashes());
+        boolean isRepeated = block.number() < Math.max(tables.chain.height(), tables.chain.preResetHeight());
+        Set<ByteString> later = isRepeated ? changes.purgedSince(id.collection(), whole.keys(), id.place()) : Set.of();
+        return whole.without(key -> purges.isPurged(id, key) || later.contains(key));
     }
 
     private void noteMissing(HashedSet hashed, Definition.Collection collection, ExpectedSet expected)

@@ -288,6 +288,11 @@ public abstract class ChannelDatabase implements AutoCloseable {
         run(RocksTables::shareFiles);
     }
 
+    /** Lets the chain become shorter than it was at the last sync, which would otherwise count as a loss of blocks. */
+    protected final void forgetHeight() {
+        mark.delete();
+    }
+
     private void syncLog() {
         writeFiles(open -> {
             open.db().flushWal(true);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -79,6 +80,11 @@ public final class ChannelFolders {
     /** Where a chain's height is noted, for a chain in {@link #of}. */
     public static Path heightMark(Path chain) {
         return chain.resolveSibling("height");
+    }
+
+    /** The height before a rollback, for a chain in {@link #of}. */
+    public static PreResetHeight preResetHeight(Path chain) {
+        return new PreResetHeight(Objects.requireNonNull(chain.toAbsolutePath().getParent()));
     }
 
     private Path leftMark(ChannelId channel) {

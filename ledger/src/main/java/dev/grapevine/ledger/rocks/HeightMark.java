@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -37,6 +38,16 @@ record HeightMark(Path file) {
             open.write(ByteBuffer.allocate(Long.BYTES).putLong(height).flip(), 0);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot record the height of a ledger: " + e.getMessage(), e);
+        }
+    }
+
+    /** Removes the note durably, which has to precede any deliberate shortening of the chain. */
+    void delete() {
+        try {
+            Files.deleteIfExists(file);
+            ChannelFolders.sync(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete the recorded height of a ledger: " + e.getMessage(), e);
         }
     }
 }

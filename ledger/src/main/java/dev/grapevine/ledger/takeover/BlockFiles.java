@@ -52,6 +52,19 @@ final class BlockFiles implements AutoCloseable {
         return new BlockFiles(files.subList(first, files.size()), from);
     }
 
+    /** One past the number of the last whole block; 0 if there is none. */
+    static long height(Path folder) throws IOException {
+        try (BlockFiles last = open(folder, Long.MAX_VALUE - 1)) {
+            // A crash may have cut the first record of the last file.
+            long first = last.files.isEmpty() ? Long.MAX_VALUE : firstNumber(last.files.element());
+            long height = first == Long.MAX_VALUE ? 0 : first;
+            for (byte[] record = last.nextRecord(); record != null; record = last.nextRecord()) {
+                height = CodedInputStream.newInstance(record).readRawVarint64() + 1;
+            }
+            return height;
+        }
+    }
+
     private static long firstNumber(Path file) throws IOException {
         try (InputStream start = Files.newInputStream(file)) {
             CodedInputStream record = CodedInputStream.newInstance(start);

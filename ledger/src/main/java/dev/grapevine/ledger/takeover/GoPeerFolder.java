@@ -3,6 +3,7 @@ package dev.grapevine.ledger.takeover;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
@@ -81,6 +82,16 @@ record GoPeerFolder(Path root) {
 
     BlockFiles blocks(ChannelId channel, long from) throws IOException {
         return BlockFiles.open(chains().resolve(channel.name()), from);
+    }
+
+    /** The height of a channel's block files; only the last of them is read. */
+    long height(ChannelId channel) throws IOException {
+        return BlockFiles.height(chains().resolve(channel.name()));
+    }
+
+    /** The height that Fabric's own {@code peer node rollback} or {@code reset} has recorded. */
+    PreResetHeight preResetHeight(ChannelId channel) {
+        return new PreResetHeight(chains().resolve(channel.name()));
     }
 
     /** The keys of these rows are the place of the transaction, the chaincode, a zero and the collection. */

@@ -78,7 +78,8 @@ public final class PrivateDataTakeover {
         this.privateData = ledger.privateData().orElseThrow();
         this.loop = loop;
         this.disk = disk;
-        this.neededHeight = ledger.chain().height();
+        // The blocks that a rollback has removed may purge keys that the Go peer's files still contain.
+        this.neededHeight = Math.max(ledger.chain().height(), ledger.preResetHeight());
         this.mark = goPeer.root()
                 .resolve("ledgers")
                 .resolve(ledger.channel().name())

@@ -12,6 +12,7 @@ import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -75,11 +76,42 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
                 && goPeer.status(channel) != Status.INCOMPLETE;
     }
 
+    /** The channels that the Go peer {@linkplain #offers offers}, and of which the node has no ledger yet. */
+    public List<ChannelId> pending() throws IOException {
+        List<ChannelId> pending = new ArrayList<>();
+        for (ChannelId channel : new GoPeerFolder(folder).channels()) {
+            if (offers(channel) && !ledgers.contains(channel)) {
+                pending.add(channel);
+            }
+        }
+        return pending;
+    }
+
+    /** Whether the Go peer has a channel's genesis block, which it lacks after joining from a snapshot. */
+    public boolean hasGenesis(ChannelId channel) throws IOException {
+        return genesis(new GoPeerFolder(folder), channel).isPresent();
+    }
+
+    /** The height up to which the next start would copy a channel's blocks; 0 if it would copy none. */
+    public long offeredHeight(ChannelId channel) throws IOException {
+        return offers(channel) && !isRolledBack(channel) ? new GoPeerFolder(folder).height(channel) : 0;
+    }
+
+    /** Takes over the blocks below a height ahead of the next start. A channel that the Go peer has paused stays paused. */
+    public void copyBelow(ChannelId channel, long height) throws IOException {
+        GoPeerFolder goPeer = new GoPeerFolder(folder);
+        if (!ledgers.contains(channel)) {
+            if (isPaused(goPeer, channel)) {
+                ledgers.marks().set(channel, Mark.PAUSED);
+            }
+            create(goPeer, channel);
+        }
+        copy(goPeer, channel, height);
+    }
+
     private void takeOver(GoPeerFolder goPeer, ChannelId channel) throws IOException {
         if (!ledgers.contains(channel)) {
-            Status status = goPeer.status(channel);
-            if (status == Status.INCOMPLETE
-                    || (status == Status.PAUSED && !ledgers.marks().has(channel, Mark.RESUMED))) {
+            if (goPeer.status(channel) == Status.INCOMPLETE || isPaused(goPeer, channel)) {
                 LOG.info(
                         "Skipping a channel that the Go peer had paused, or was joining or leaving: channel={}",
                         channel);
@@ -87,11 +119,32 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
             }
             create(goPeer, channel);
         }
+        if (isRolledBack(channel)) {
+            LOG.info("Ignoring the Go peer's blocks of a channel that was rolled back: channel={}", channel);
+        } else {
+            copy(goPeer, channel, Long.MAX_VALUE);
+        }
+    }
+
+    private boolean isPaused(GoPeerFolder goPeer, ChannelId channel) throws IOException {
+        return goPeer.status(channel) == Status.PAUSED && !ledgers.marks().has(channel, Mark.RESUMED);
+    }
+
+    /** The point of a rollback is to fetch the removed blocks from the network again. */
+    private boolean isRolledBack(ChannelId channel) throws IOException {
+        return ledgers.preResetHeight(channel).read() > 0;
+    }
+
+    private void copy(GoPeerFolder goPeer, ChannelId channel, long maxHeight) throws IOException {
         try (ChainImport chain = ledgers.importInto(channel);
                 BlockFiles blocks = goPeer.blocks(channel, chain.height())) {
             long first = chain.height();
             long unreported = 0;
-            for (Optional<Block> next = blocks.next(); next.isPresent(); next = blocks.next()) {
+            while (chain.height() < maxHeight) {
+                Optional<Block> next = blocks.next();
+                if (next.isEmpty()) {
+                    break;
+                }
                 chain.append(next.get());
                 unreported += next.get().getSerializedSize();
                 if (unreported >= BYTES_BETWEEN_REPORTS) {
@@ -105,16 +158,23 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
                         channel,
                         chain.height());
             }
+            long beforeGoRollback = goPeer.preResetHeight(channel).read();
+            if (beforeGoRollback > chain.height()) {
+                ledgers.preResetHeight(channel).raise(beforeGoRollback);
+            }
+        }
+    }
+
+    private static Optional<Block> genesis(GoPeerFolder goPeer, ChannelId channel) throws IOException {
+        try (BlockFiles blocks = goPeer.blocks(channel, 0)) {
+            return blocks.next().filter(block -> block.getHeader().getNumber() == 0);
         }
     }
 
     private void create(GoPeerFolder goPeer, ChannelId channel) throws IOException {
-        Optional<Block> first;
-        try (BlockFiles blocks = goPeer.blocks(channel, 0)) {
-            first = blocks.next();
-        }
-        if (first.filter(block -> block.getHeader().getNumber() == 0).isPresent()) {
-            ledgers.create(channel, first.get().toByteString());
+        Optional<Block> genesis = genesis(goPeer, channel);
+        if (genesis.isPresent()) {
+            ledgers.create(channel, genesis.get().toByteString());
             return;
         }
         Path newest = newestSnapshot(channel)

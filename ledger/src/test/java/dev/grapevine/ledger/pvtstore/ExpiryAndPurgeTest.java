@@ -12,6 +12,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.state.Height;
 import java.nio.file.Path;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +77,20 @@ class ExpiryAndPurgeTest {
         Height again = channel.write("ours", set("k1", "anew"));
         assertThat(channel.read("ours", "k1")).isEqualTo("anew@" + again);
         assertThat(channel.given("ours", again)).contains(set("k1", "anew"));
+    }
+
+    @Test
+    void aPurgedKeyDoesNotComeBackWithAnExpiredSetWhileItsBlockIsCommittedAgain() throws Exception {
+        KVRWSet both = set("k1", "one", "k2", "two");
+        Height place = channel.write("short", both);
+        channel.purge("short", "k1");
+        channel.passUntil(place.block() + 4);
+
+        channel.rebuild((int) place.block());
+        channel.offer("short", place, both);
+
+        assertThat(channel.given("short", place)).contains(set("k2", "two"));
+        assertThat(channel.read("short", "k1")).isEmpty();
     }
 
     @Test

@@ -12,8 +12,8 @@ import java.nio.file.Path;
  * @param number the newest that this version knows, and writes
  */
 public record FolderFormat(int number) {
-    /** The format of a node's whole directory, a peer's ledgers included. The number grows with each table that they get. */
-    public static final FolderFormat CURRENT = new FolderFormat(5);
+    /** The format of a node's whole directory, a peer's ledgers included. The number grows whenever they store something new. */
+    public static final FolderFormat CURRENT = new FolderFormat(6);
 
     /**
      * Refuses a folder that is beyond this version.

@@ -101,6 +101,11 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
 
     /** Answers a proposal; fails with a {@link StatusRuntimeException} where Fabric ends the call with an error. */
     public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
+        if (channels.isAnyRolledBack()) {
+            return CompletableFuture.failedFuture(Status.UNKNOWN
+                    .withDescription("endorse requests are blocked while ledgers are being rebuilt")
+                    .asRuntimeException());
+        }
         settings.metrics().received();
         Optional<String> untimely = settings.timeWindow().flatMap(window -> untimely(proposal, window));
         if (untimely.isPresent()) {
