@@ -15,13 +15,16 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.store.ValidatedBlock.HistoryEntry;
+import dev.grapevine.ledger.store.ValidatedBlock.Kind;
 import dev.grapevine.ledger.update.CommitHash;
 import dev.grapevine.ledger.update.CouchDbRules;
 import dev.grapevine.ledger.update.UpdateBuilder;
 import dev.grapevine.ledger.update.Updates;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -40,6 +43,7 @@ final class BlockPass {
     private final Set<ByteString> endorsed = new HashSet<>();
     private final List<HistoryEntry> history = new ArrayList<>();
     private final PrivateSets privateSets = new PrivateSets();
+    private final Map<Kind, Integer> kinds = new HashMap<>();
 
     BlockPass(long number, StateStore store, StateDatabase database, EndorsementCheck endorsements) {
         this.number = number;
@@ -54,10 +58,14 @@ final class BlockPass {
     void acceptGenesis(ByteString entry) {
         TransactionParser.genesisConfiguration(entry)
                 .ifPresent(configuration -> updates.addConfiguration(configuration, new Height(number, 0)));
-        note(TransactionParser.parse(entry).id(), TxValidationCode.VALID);
+        note(TransactionParser.parse(entry).id(), TxValidationCode.VALID, null);
     }
 
-    private void note(ByteString id, TxValidationCode code) {
+    private void note(ByteString id, TxValidationCode code, @Nullable Invocation invocation) {
+        Kind kind = invocation == null
+                ? new Kind(code, ByteString.EMPTY, ByteString.EMPTY)
+                : new Kind(code, invocation.chaincode(), invocation.version());
+        kinds.merge(kind, 1, Integer::sum);
         ids.add(id);
         codes.write(code.getNumber());
     }
@@ -101,7 +109,7 @@ final class BlockPass {
         if (invocation != null) {
             privateSets.add(ids.size(), id, code, invocation);
         }
-        note(id, code);
+        note(id, code, invocation);
         return next;
     }
 
@@ -147,6 +155,7 @@ final class BlockPass {
                 Expiries.begun(number, updates.updates(), definitions),
                 history,
                 CollectionHistory.changes(store, updates.updates()),
-                privateSets.list(definitions));
+                privateSets.list(definitions),
+                kinds);
     }
 }

@@ -47,6 +47,11 @@ public final class BlockValidator {
      * @throws dev.grapevine.ledger.form.UndecidableException if a transaction can be given no code: then the channel ends here
      */
     public ValidatedBlock commit(ExaminedBlock block) {
+        return commit(block, () -> {});
+    }
+
+    /** Commits a block, and runs {@code validated} between its validation and its write. */
+    public ValidatedBlock commit(ExaminedBlock block, Runnable validated) {
         BlockPass pass = begin(block.number());
         ChannelRules next = rules;
         if (block.number() == 0) {
@@ -59,7 +64,10 @@ public final class BlockValidator {
                 next = pass.decide(transaction, next);
             }
         }
-        return commit(pass.outcome(block.block(), definitions, store.savepoint().commitHash()), next);
+        ValidatedBlock outcome =
+                pass.outcome(block.block(), definitions, store.savepoint().commitHash());
+        validated.run();
+        return commit(outcome, next);
     }
 
     /**

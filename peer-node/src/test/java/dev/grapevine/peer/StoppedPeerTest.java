@@ -174,7 +174,8 @@ class StoppedPeerTest {
 
         try (GossipPeer peer = start()) {
             assertThat(validated(peer, LAB, 30)).isEqualTo(last);
-            eventually(() -> assertThat(meters.scrape()).containsPattern("ledger_transaction_count\\{channel=\"lab\""));
+            eventually(
+                    () -> assertThat(meters.scrape()).containsPattern("ledger_transaction_count\\{.*channel=\"lab\""));
         }
     }
 

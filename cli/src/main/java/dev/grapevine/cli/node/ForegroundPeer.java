@@ -6,6 +6,7 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.metrics.JvmMeters;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.node.metrics.StatsdReporter;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
 import java.io.IOException;
@@ -38,9 +39,7 @@ final class ForegroundPeer {
         }
         PeerConfiguration configuration = NodeCommand.read(
                 coreYaml, environment, probes == PeerService.Probes.FABRIC ? CoreYaml::readAsFabric : CoreYaml::read);
-        PrometheusMeters meters = new PrometheusMeters();
-        JvmMeters.register(meters);
-        meters.gauge("fabric_version", "version", PeerProgram.FABRIC_VERSION).set(1);
+        PrometheusMeters meters = meters(configuration.node(), logging);
         NodeResources resources = NodeResources.create();
         unused = resources.outOfMemory().thenAccept(ForegroundPeer::end);
         try {
@@ -68,6 +67,16 @@ final class ForegroundPeer {
                 node.id(),
                 node.networkId(),
                 node.address());
+    }
+
+    /** Creates the meters of this process. A StatsD reporter runs until the process exits. */
+    private static PrometheusMeters meters(NodeConfiguration node, LogbackLevels logging) {
+        PrometheusMeters meters = new PrometheusMeters();
+        JvmMeters.register(meters);
+        meters.gauge("fabric_version", "version", PeerProgram.FABRIC_VERSION).set(1);
+        logging.reportTo(meters);
+        node.operations().statsd().ifPresent(statsd -> StatsdReporter.start(statsd, meters));
+        return meters;
     }
 
     /** At once, as if killed: nothing that was committed is lost, and an end in good order may need memory. */

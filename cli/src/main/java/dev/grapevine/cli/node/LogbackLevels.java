@@ -4,10 +4,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import dev.grapevine.node.operations.LogSpec;
+import dev.grapevine.proto.Meters;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
@@ -32,10 +35,19 @@ public final class LogbackLevels implements LogSpec {
     private String current =
             context.getLogger(Logger.ROOT_LOGGER_NAME).getLevel().toString().toLowerCase(Locale.ROOT);
 
+    private volatile Level lowest = context.getLogger(Logger.ROOT_LOGGER_NAME).getLevel();
+
     /** Sends the platform's own log, which gRPC uses, the way of all others. */
     public LogbackLevels() {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
+    }
+
+    /** Counts the log entries of this process from now on. */
+    void reportTo(Meters meters) {
+        LogMetrics metrics = new LogMetrics(meters, () -> lowest);
+        metrics.start();
+        context.addTurboFilter(metrics);
     }
 
     /** Returns the spec as a Go peer normalises it: the loggers in order, then the default level. */
@@ -68,6 +80,10 @@ public final class LogbackLevels implements LogSpec {
         context.getLogger("io.grpc.netty.shaded.io.grpc").setLevel(Level.ERROR);
         LogSetup.quietNetty(context);
         loggers.forEach((logger, level) -> context.getLogger(logger).setLevel(LEVELS.get(level)));
+        lowest = Stream.concat(Stream.of(root), loggers.values().stream())
+                .map(LEVELS::get)
+                .min(Comparator.comparingInt(Level::toInt))
+                .orElseThrow();
         current = loggers.entrySet().stream()
                         .map(logger -> logger.getKey() + "=" + logger.getValue() + ":")
                         .sorted()

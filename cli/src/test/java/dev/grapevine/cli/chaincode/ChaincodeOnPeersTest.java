@@ -113,9 +113,12 @@ class ChaincodeOnPeersTest {
                 .contains(
                         "endorser_proposals_received ",
                         "endorser_successful_proposals ",
-                        "endorser_proposal_duration_count{channel=\"lab\",chaincode=\"shop\",success=\"true\"}",
-                        "chaincode_shim_requests_received{type=\"PUT_STATE\",channel=\"lab\",chaincode=\"shop_1.0:",
-                        "chaincode_shim_requests_completed{type=\"GET_STATE\"",
+                        "endorser_proposal_duration_count{chaincode=\"shop\",channel=\"lab\",success=\"true\"}",
+                        "chaincode_shim_requests_received{chaincode=\"shop_1.0:",
+                        "\",channel=\"lab\",type=\"PUT_STATE\"}",
+                        "ledger_transaction_count{chaincode=\"shop:1.0\",channel=\"lab\",transaction_type=\"ENDORSER_TRANSACTION\",validation_code=\"VALID\"}",
+                        "ledger_transaction_count{chaincode=\"unknown\",channel=\"lab\",transaction_type=\"CONFIG\",validation_code=\"VALID\"} 1",
+                        "success=\"true\",type=\"GET_STATE\"}",
                         "chaincode_launch_duration_count{chaincode=\"shop_1.0:");
     }
 
@@ -204,7 +207,7 @@ class ChaincodeOnPeersTest {
         assertThat(fail(org1.runAs(strict.files(), "query", "-n", "shop", "get", "apple")))
                 .contains("with policy [/Channel/Application/Writers]");
         succeed(org1.runAs(strict.files(), "query", "-n", "qscc", "GetChainInfo", "lab"));
-        assertThat(org1.meters.scrape()).contains("endorser_proposal_acl_failures{channel=\"lab\",chaincode=\"shop\"}");
+        assertThat(org1.meters.scrape()).contains("endorser_proposal_acl_failures{chaincode=\"shop\",channel=\"lab\"}");
     }
 
     @Test

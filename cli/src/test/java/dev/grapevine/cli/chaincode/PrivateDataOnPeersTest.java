@@ -239,7 +239,7 @@ class PrivateDataOnPeersTest {
         assertThat(missing.out())
                 .contains("collection ours of vault: 1 missing", block + ":0\tvault/ours", endorser.address + ": ");
         eventually(() -> assertThat(member.meters.scrape())
-                .contains("privdata_missing{channel=\"lab\",chaincode=\"vault\",collection=\"ours\"} 1"));
+                .contains("privdata_missing{chaincode=\"vault\",channel=\"lab\",collection=\"ours\"} 1"));
         assertThat(disclosures.page(member, "/network")).contains("\"collection\":\"ours\",\"sets\":1");
         assertThatThrownBy(() -> member.running
                         .ledger(CHANNEL)

@@ -3,8 +3,12 @@ package dev.grapevine.ledger.commit;
 /** Handles the blocks of a chain, on the thread that writes it. */
 @FunctionalInterface
 interface BlockWriter {
-    /** Writes the next block, not durably yet. */
-    void write(Append next);
+    /**
+     * Writes the next block, not durably yet.
+     *
+     * @param validated run between the block's validation and its write; not at all if the block is only stored
+     */
+    void write(Append next, Runnable validated);
 
     /** Whether there is work left to do on blocks that have been written. */
     default boolean isBehind() {

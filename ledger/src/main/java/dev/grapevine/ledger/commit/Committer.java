@@ -46,7 +46,7 @@ final class Committer implements AutoCloseable {
     private final Thread thread;
     private final Meters.Counter syncs;
     private final Meters.Counter bytes;
-    private final Meters.Histogram commitTime;
+    private final CommitTimes times;
     private Tip written;
     /** Blocks below this were on the disk after its last error: they are given again, for nobody could say so. */
     private long recovered;
@@ -82,7 +82,7 @@ final class Committer implements AutoCloseable {
         this.written = chain.tip();
         this.syncs = meters.counter("ledger_wal_syncs", "channel", channel);
         this.bytes = meters.counter("ledger_appended_bytes", "channel", channel);
-        this.commitTime = meters.histogram("ledger_blockstorage_commit_time", "channel", channel);
+        this.times = new CommitTimes(channel, meters);
         this.thread = new Thread(this::run, "ledger-" + channel);
         thread.setDaemon(true);
     }
@@ -150,11 +150,12 @@ final class Committer implements AutoCloseable {
             return;
         }
         interruption = null;
+        times.beginGroup();
         int good = writeAll(group);
         if (good > 0 && syncAll()) {
+            times.synced();
             chain.advance(written);
             writer.publish();
-            commitTime.observe((System.nanoTime() - start) / (double) TimeUnit.SECONDS.toNanos(1));
         } else {
             good = 0;
         }
@@ -230,7 +231,8 @@ final class Committer implements AutoCloseable {
             throw new IllegalArgumentException(
                     block + " does not follow the block before it: its previous hash differs");
         }
-        writer.write(append);
+        writer.write(append, times::validated);
+        times.written();
         bytes.add(block.bytes().size());
         written = new Tip(block.number() + 1, block.headerHash());
     }

@@ -76,8 +76,9 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.privateData = validation == null ? null : validation.privateData(chain::height, loop, readers);
         this.snapshots =
                 validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
-        BlockWriter writer =
-                validation == null ? next -> store.write(next.block().block()) : validation;
+        BlockWriter writer = validation == null
+                ? (next, validated) -> store.write(next.block().block())
+                : validation;
         this.committer = new Committer(channel.name(), store, chain, writer, sync, meters, this::report);
         heightGauge.set((double) tip.height());
         validatedHeight.set((double) validatedHeight());

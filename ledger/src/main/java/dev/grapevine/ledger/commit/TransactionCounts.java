@@ -3,13 +3,20 @@ package dev.grapevine.ledger.commit;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Set;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
-/** Counts the validated transactions of a channel by their codes. For one thread. */
+/** Counts the validated transactions of a channel with Fabric's labels. */
 final class TransactionCounts {
-    private final Map<Integer, Meters.Counter> byCode = new HashMap<>();
+    /** Fabric labels only the transactions that reach its check against the state. The others could claim any chaincode. */
+    private static final Set<TxValidationCode> LABELLED = Set.of(
+            TxValidationCode.VALID,
+            TxValidationCode.MVCC_READ_CONFLICT,
+            TxValidationCode.PHANTOM_READ_CONFLICT,
+            TxValidationCode.INVALID_WRITESET);
+
+    private static final String UNKNOWN = "unknown";
+
     private final ChannelId channel;
     private final Meters meters;
 
@@ -19,18 +26,31 @@ final class TransactionCounts {
     }
 
     void count(ValidatedBlock block) {
-        for (int index = 0; index < block.codes().size(); index++) {
-            byCode.computeIfAbsent(Byte.toUnsignedInt(block.codes().byteAt(index)), this::counter)
-                    .increment();
-        }
+        block.kinds().forEach((kind, count) -> counter(kind).add(count));
     }
 
-    private Meters.Counter counter(int code) {
+    private Meters.Counter counter(ValidatedBlock.Kind kind) {
+        if (!LABELLED.contains(kind.code())) {
+            return counter(UNKNOWN, UNKNOWN, kind.code());
+        }
+        if (kind.chaincode().isEmpty()) {
+            return counter("CONFIG", UNKNOWN, kind.code());
+        }
+        String chaincode =
+                kind.chaincode().toStringUtf8() + ":" + kind.version().toStringUtf8();
+        return counter("ENDORSER_TRANSACTION", chaincode, kind.code());
+    }
+
+    private Meters.Counter counter(String type, String chaincode, TxValidationCode code) {
         return meters.counter(
                 "ledger_transaction_count",
                 "channel",
                 channel.name(),
+                "transaction_type",
+                type,
+                "chaincode",
+                chaincode,
                 "validation_code",
-                String.valueOf(TxValidationCode.forNumber(code)));
+                code.name());
     }
 }

@@ -203,13 +203,13 @@ final class Validation implements BlockWriter {
 
     /** Writes the next block, with its verdict if all blocks before it have one. */
     @Override
-    public void write(Append next) {
+    public void write(Append next, Runnable validated) {
         Block block = next.block().block();
         if (obstacle != null || state.savepoint().height() != block.getHeader().getNumber()) {
             chain.write(block);
             return;
         }
-        if (attempt(() -> validator.commit(examined(next))) == null) {
+        if (attempt(() -> validator.commit(examined(next), validated)) == null) {
             chain.write(block);
         }
     }

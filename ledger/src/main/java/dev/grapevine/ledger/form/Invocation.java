@@ -19,17 +19,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fault why it cannot be judged, or VALID; then the other components are complete
  * @param chaincode name of the chaincode that was invoked
+ * @param version version of that chaincode, as its endorsers state it
  * @param changes the chaincode's reads and writes
  * @param endorsements in the order of the transaction
  */
 public record Invocation(
-        TxValidationCode fault, ByteString chaincode, ReadWriteSet changes, List<SignedData> endorsements) {
+        TxValidationCode fault,
+        ByteString chaincode,
+        ByteString version,
+        ReadWriteSet changes,
+        List<SignedData> endorsements) {
     private static final MessageType EXTENSION = MessageType.of(ChaincodeHeaderExtension.getDescriptor());
     static final MessageType ACTION = MessageType.of(ChaincodeAction.getDescriptor());
     private static final MessageType EVENT = MessageType.of(ChaincodeEvent.getDescriptor());
 
     private static Invocation faulty(TxValidationCode fault) {
-        return new Invocation(fault, ByteString.EMPTY, new ReadWriteSet(List.of()), List.of());
+        return new Invocation(fault, ByteString.EMPTY, ByteString.EMPTY, new ReadWriteSet(List.of()), List.of());
     }
 
     /**
@@ -53,14 +58,20 @@ public record Invocation(
             return faulty(TxValidationCode.BAD_RWSET);
         }
         Fields invoked = extension.message(ChaincodeHeaderExtension.CHAINCODE_ID_FIELD_NUMBER);
-        TxValidationCode fault = fault(invoked, action, changes);
-        return fault != TxValidationCode.VALID || invoked == null
+        Fields answered = action.message(ChaincodeAction.CHAINCODE_ID_FIELD_NUMBER);
+        TxValidationCode fault = fault(invoked, answered, action, changes);
+        return fault != TxValidationCode.VALID || invoked == null || answered == null
                 ? faulty(fault)
-                : new Invocation(fault, invoked.bytes(ChaincodeID.NAME_FIELD_NUMBER), changes, endorsements(endorsed));
+                : new Invocation(
+                        fault,
+                        invoked.bytes(ChaincodeID.NAME_FIELD_NUMBER),
+                        answered.bytes(ChaincodeID.VERSION_FIELD_NUMBER),
+                        changes,
+                        endorsements(endorsed));
     }
 
-    private static TxValidationCode fault(@Nullable Fields invoked, Fields action, ReadWriteSet changes) {
-        Fields answered = action.message(ChaincodeAction.CHAINCODE_ID_FIELD_NUMBER);
+    private static TxValidationCode fault(
+            @Nullable Fields invoked, @Nullable Fields answered, Fields action, ReadWriteSet changes) {
         if (invoked == null || answered == null) {
             return TxValidationCode.INVALID_OTHER_REASON;
         }

@@ -7,7 +7,9 @@ import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.update.Updates;
 import java.util.List;
+import java.util.Map;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
  * A validated block with all its effects, complete for being stored.
@@ -22,6 +24,7 @@ import org.hyperledger.fabric.protos.common.Block;
  * @param history public keys that its valid transactions have written, deletions included
  * @param collections definitions of collections that came into force with it
  * @param privateSets the private data that its transactions wrote, but for repeated ones, in their order
+ * @param kinds the number of its transactions of each kind
  */
 public record ValidatedBlock(
         Block block,
@@ -33,10 +36,18 @@ public record ValidatedBlock(
         List<Expiry> expiries,
         List<HistoryEntry> history,
         List<CollectionHistory.Change> collections,
-        List<HashedSet> privateSets) {
+        List<HashedSet> privateSets,
+        Map<Kind, Integer> kinds) {
     public long number() {
         return block.getHeader().getNumber();
     }
+
+    /**
+     * The properties by which transactions are counted.
+     *
+     * @param chaincode the name of the invoked chaincode; empty for a configuration or a malformed transaction
+     */
+    public record Kind(TxValidationCode code, ByteString chaincode, ByteString version) {}
 
     /**
      * A write of a public key.

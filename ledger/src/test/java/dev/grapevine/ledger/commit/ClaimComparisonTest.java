@@ -8,6 +8,7 @@ import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.update.Updates;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,8 @@ class ClaimComparisonTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Map.of());
     }
 
     @Test

@@ -51,6 +51,10 @@ final class Family {
     synchronized void write(StringBuilder text) {
         text.append("# HELP ").append(name).append(' ').append(Help.of(name)).append('\n');
         text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
-        series.forEach((labels, each) -> each.write(text, name, labels));
+        series.forEach((labels, each) -> each.write(text, name, labels.sorted()));
+    }
+
+    synchronized Map<Labels, Series> all() {
+        return new LinkedHashMap<>(series);
     }
 }

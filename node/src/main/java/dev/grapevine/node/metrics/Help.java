@@ -20,7 +20,15 @@ final class Help {
             Map.entry("gossip_membership_total_peers_known", "Other live peers in the channel."),
             Map.entry("gossip_rejected", "Rejected messages and connections, by reason."),
             Map.entry("ledger_blockchain_height", "Number of blocks durably stored."),
-            Map.entry("ledger_blockstorage_commit_time", "Seconds to write and sync one group of blocks."),
+            Map.entry("ledger_blockstorage_commit_time", "Seconds to write a block and sync it."),
+            Map.entry(
+                    "ledger_blockstorage_and_pvtdata_commit_time",
+                    "Seconds to write a block with its private data and sync it."),
+            Map.entry(
+                    "ledger_statedb_commit_time", "Seconds to write a block with its state updates, without the sync."),
+            Map.entry("ledger_block_processing_time", "Seconds to validate a block against the state."),
+            Map.entry("logging_entries_checked", "Log entries that were checked against the level of their logger."),
+            Map.entry("logging_entries_written", "Log entries that were written."),
             Map.entry("ledger_transaction_count", "Transactions that were validated, by validation code."),
             Map.entry("ledger_validated_height", "Number of blocks whose transactions have been validated."),
             Map.entry("ledger_validation_stopped", "1 if this peer has stopped validating the channel, else 0."),

@@ -1,6 +1,8 @@
 package dev.grapevine.node.metrics;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Label names and values in turn. */
@@ -21,6 +23,18 @@ record Labels(List<String> pairs) {
             merged.set(value, OTHER);
         }
         return new Labels(merged);
+    }
+
+    /** Orders the labels by name, as a Go peer writes them. Scripts search the text for whole series. */
+    Labels sorted() {
+        return new Labels(Lists.partition(pairs, 2).stream()
+                .sorted(Comparator.comparing(pair -> pair.get(0)))
+                .flatMap(List::stream)
+                .toList());
+    }
+
+    List<String> values() {
+        return Lists.partition(pairs, 2).stream().map(pair -> pair.get(1)).toList();
     }
 
     Labels with(String name, String value) {

@@ -1,17 +1,29 @@
 package dev.grapevine.node.metrics;
 
 import dev.grapevine.proto.Meters;
+import java.util.Locale;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One meter: a name with one set of label values. */
 interface Series {
     /** Writes its lines. */
     void write(StringBuilder text, String name, Labels labels);
 
+    /** Reports the interval since the last call in StatsD's notation, without the name. Only one thread may call this. */
+    void drain(Consumer<String> samples);
+
+    private static String sample(double value, String kind) {
+        return String.format(Locale.ROOT, "%f|%s", value, kind);
+    }
+
     /** Something that only grows. */
     final class Counter implements Series, Meters.Counter {
         private final LongAdder value = new LongAdder();
+        private long drained;
 
         @Override
         public void add(long amount) {
@@ -21,6 +33,15 @@ interface Series {
         @Override
         public void write(StringBuilder text, String name, Labels labels) {
             labels.write(text, name, value.doubleValue());
+        }
+
+        @Override
+        public void drain(Consumer<String> samples) {
+            long total = value.sum();
+            if (total != drained) {
+                samples.accept(sample((double) (total - drained), "c"));
+            }
+            drained = total;
         }
     }
 
@@ -37,31 +58,56 @@ interface Series {
         public void write(StringBuilder text, String name, Labels labels) {
             labels.write(text, name, value);
         }
+
+        @Override
+        public void drain(Consumer<String> samples) {
+            double current = value;
+            // StatsD would take a negative number for a decrement.
+            if (current >= 0 && Double.isFinite(current)) {
+                samples.accept(sample(current, "g"));
+            }
+        }
     }
 
-    /** A distribution over Prometheus' default buckets, which Fabric's histograms have. */
+    /** A distribution over the buckets that Fabric's histogram of the same name has. */
     final class Histogram implements Series, Meters.Histogram {
-        private static final double[] BOUNDS = {
+        private static final double[] DEFAULT_BOUNDS = {
             .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10, Double.POSITIVE_INFINITY
         };
+        private static final double[] LEDGER_BOUNDS = {.005, .01, .015, .05, .1, 1, 10, Double.POSITIVE_INFINITY};
 
-        private final LongAdder[] buckets = new LongAdder[BOUNDS.length];
+        private final double[] bounds;
+        private final LongAdder[] buckets;
         private final DoubleAdder sum = new DoubleAdder();
+        private final BooleanSupplier drained;
+        private final Reservoir observations = new Reservoir();
 
-        Histogram() {
-            for (int bucket = 0; bucket < buckets.length; bucket++) {
-                buckets[bucket] = new LongAdder();
-            }
+        /** @param drained whether somebody calls {@link #drain}, so that single observations must be stored */
+        Histogram(String name, BooleanSupplier drained) {
+            this.bounds = name.startsWith("ledger_") ? LEDGER_BOUNDS : DEFAULT_BOUNDS;
+            this.buckets = Stream.generate(LongAdder::new).limit(bounds.length).toArray(LongAdder[]::new);
+            this.drained = drained;
         }
 
         @Override
         public void observe(double value) {
             int bucket = 0;
-            while (value > BOUNDS[bucket]) {
+            while (value > bounds[bucket]) {
                 bucket++;
             }
             buckets[bucket].increment();
             sum.add(value);
+            if (drained.getAsBoolean()) {
+                observations.add(value);
+            }
+        }
+
+        /** Fabric calls its observations milliseconds and sends seconds, and dashboards are made for that. */
+        @Override
+        public void drain(Consumer<String> samples) {
+            Reservoir.Sample interval = observations.take();
+            String kind = interval.rate() < 1 ? String.format(Locale.ROOT, "ms|@%f", interval.rate()) : "ms";
+            interval.values().forEach(value -> samples.accept(sample(value, kind)));
         }
 
         @Override
@@ -69,7 +115,7 @@ interface Series {
             long count = 0;
             for (int bucket = 0; bucket < buckets.length; bucket++) {
                 count += buckets[bucket].sum();
-                labels.with("le", Labels.number(BOUNDS[bucket])).write(text, name + "_bucket", (double) count);
+                labels.with("le", Labels.number(bounds[bucket])).write(text, name + "_bucket", (double) count);
             }
             labels.write(text, name + "_sum", sum.sum());
             // From the buckets, so that the count and the last bucket agree whatever is observed meanwhile.

@@ -1,5 +1,5 @@
 /**
- * Numbers for Prometheus, under Fabric's names to the letter (its counters have no {@code _total}), so that dashboards made for
+ * Numbers for Prometheus and StatsD, under Fabric's names to the letter (its counters have no {@code _total}), so that dashboards made for
  * Fabric keep working.
  *
  * <p>Meters are updated from any thread without waiting; a scrape reads them while that goes on. However many label values

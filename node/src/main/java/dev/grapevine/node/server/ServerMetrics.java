@@ -118,7 +118,10 @@ final class ServerMetrics extends ServerStreamTracer.Factory {
         }
 
         private Outcome outcome(Status.Code code) {
-            String[] labels = {"service", service, "method", name, "code", label(code)};
+            // A Go peer ends a Deliver stream whose client has left with a plain error, which gRPC reports as Unknown.
+            boolean abandoned = code == Status.Code.CANCELLED && service.equals("protos_Deliver");
+            String[] labels = {"service", service, "method", name, "code", label(abandoned ? Status.Code.UNKNOWN : code)
+            };
             return new Outcome(
                     meters.counter(prefix + "requests_completed", labels),
                     meters.histogram(prefix + "request_duration", labels));

@@ -42,6 +42,16 @@ class PrometheusMetersTest {
     }
 
     @Test
+    void ordersLabelsAndChoosesTheLedgersBucketsAsAGoPeerDoes() {
+        meters.histogram("ledger_statedb_commit_time", "type", "a", "channel", "b")
+                .observe(0.012);
+
+        assertThat(meters.scrape())
+                .contains("ledger_statedb_commit_time_bucket{channel=\"b\",type=\"a\",le=\"0.015\"} 1\n")
+                .doesNotContain("le=\"0.025\"");
+    }
+
+    @Test
     void givesTheSameMeterForTheSameNameAndLabels() {
         assertThat(meters.counter("refused", "reason", "a")).isSameAs(meters.counter("refused", "reason", "a"));
         assertThat(meters.counter("refused", "reason", "a")).isNotSameAs(meters.counter("refused", "reason", "b"));

@@ -65,18 +65,18 @@ class ServerMetricsTest {
                     .hasMessageContaining("UNIMPLEMENTED");
             channel.shutdown();
 
-            String evaluate = "{service=gateway_Gateway,method=Evaluate";
-            String events = "{service=gateway_Gateway,method=ChaincodeEvents";
+            String evaluate = "method=Evaluate,service=gateway_Gateway}";
+            String events = "method=ChaincodeEvents,service=gateway_Gateway}";
             eventually(() -> assertThat(meters.scrape().replace("\"", "").lines())
                     .contains(
-                            "grpc_server_unary_requests_received" + evaluate + "} 1",
-                            "grpc_server_unary_requests_completed" + evaluate + ",code=FailedPrecondition} 1",
-                            "grpc_server_unary_request_duration_count" + evaluate + ",code=FailedPrecondition} 1",
-                            "grpc_server_stream_requests_received" + events + "} 1",
-                            "grpc_server_stream_requests_completed" + events + ",code=OK} 1",
-                            "grpc_server_stream_request_duration_count" + events + ",code=OK} 1",
-                            "grpc_server_stream_messages_received" + events + "} 1",
-                            "grpc_server_stream_messages_sent" + events + "} 2",
+                            "grpc_server_unary_requests_received{" + evaluate + " 1",
+                            "grpc_server_unary_requests_completed{code=FailedPrecondition," + evaluate + " 1",
+                            "grpc_server_unary_request_duration_count{code=FailedPrecondition," + evaluate + " 1",
+                            "grpc_server_stream_requests_received{" + events + " 1",
+                            "grpc_server_stream_requests_completed{code=OK," + events + " 1",
+                            "grpc_server_stream_request_duration_count{code=OK," + events + " 1",
+                            "grpc_server_stream_messages_received{" + events + " 1",
+                            "grpc_server_stream_messages_sent{" + events + " 2",
                             "grpc_comm_conn_opened 1",
                             "grpc_comm_conn_closed 1")
                     .noneMatch(line -> line.contains("Ping") || line.contains("unary_messages")));

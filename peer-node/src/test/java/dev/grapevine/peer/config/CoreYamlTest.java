@@ -165,7 +165,7 @@ class CoreYamlTest {
                 propagatePeerNum: many
                 useLeaderElection: true
                 orgLeader: true
-            metrics: {provider: statsd}
+            metrics: {provider: statsd, statsd: {network: unix}}
             """))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("peer.address is 'nowhere': it must be host:port")
@@ -175,7 +175,7 @@ class CoreYamlTest {
                 .hasMessageContaining("peer.gossip.pullInterval is '4': it must be a duration with its unit")
                 .hasMessageContaining("peer.gossip.propagatePeerNum is 'many': it must be a whole number, such as 3")
                 .hasMessageContaining("peer.gossip.useLeaderElection and peer.gossip.orgLeader are both true")
-                .hasMessageContaining("metrics.provider is 'statsd'");
+                .hasMessageContaining("metrics.statsd.network is 'unix': it must be udp or tcp");
     }
 
     @Test
