@@ -278,6 +278,8 @@ final class NodeChannels implements ChannelAdministration {
         ServedChannel served = new ServedChannel(ledger, services, trust.crypto(), access);
         calls.await(
                 () -> node.join(settings.value(), ledger, ledger.privateData().orElseThrow()));
+        Runnable unusedUntilClosed =
+                ledger.onChange(() -> node.channel(channel).ifPresent(JoinedChannel::announceFirstBlock));
         open.add(served);
         whenOpened.accept(served);
         if (!ledgers.marks().has(channel, Mark.UNJOINED)) {

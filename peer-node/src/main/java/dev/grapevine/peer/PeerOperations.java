@@ -8,9 +8,15 @@ import dev.grapevine.services.admin.LedgerOperations;
 import java.io.IOException;
 
 /** Passes each long operation that an administrator requests to the code that carries it out. */
-record PeerOperations(ServedChannels channels) implements LedgerOperations.Work {
+record PeerOperations(ServedChannels channels, PeerPruning pruning) implements LedgerOperations.Work {
     @Override
     public OperationReport run(LedgerOperation wanted, Progress progress) throws IOException {
-        throw new IllegalArgumentException("this peer does not know the operation; upgrade it");
+        OperationReport.Builder report = OperationReport.newBuilder();
+        return switch (wanted.getKindCase()) {
+            case PRUNE ->
+                report.setPrune(pruning.run(wanted.getPrune(), progress)).build();
+            case BACKUP, KIND_NOT_SET ->
+                throw new IllegalArgumentException("this peer does not know the operation; upgrade it");
+        };
     }
 }

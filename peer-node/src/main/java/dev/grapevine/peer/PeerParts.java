@@ -53,6 +53,7 @@ final class PeerParts implements NodeParts {
     private final NodeChannels channels;
 
     private final HostedChaincodes chaincodes;
+    private final PeerPruning pruning;
     private final HealthWatch watch;
     private final List<ServerServiceDefinition> services;
 
@@ -88,7 +89,9 @@ final class PeerParts implements NodeParts {
         PeerServices forClients = new PeerServices(
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
-        LedgerOperations operations = new LedgerOperations(new PeerOperations(channels.open()), resources.control());
+        pruning = new PeerPruning(channels.open(), options.services().retention(), resources.control());
+        LedgerOperations operations =
+                new LedgerOperations(new PeerOperations(channels.open(), pruning), resources.control());
         runtime.atEnd(operations::close);
         services = forClients.all(chaincodes, operations, transport.tlsCertificateHash());
     }
@@ -151,6 +154,10 @@ final class PeerParts implements NodeParts {
                 .toList();
     }
 
+    PeerPruning pruning() {
+        return pruning;
+    }
+
     NodeChannels channels() {
         return channels;
     }
@@ -170,6 +177,7 @@ final class PeerParts implements NodeParts {
         runtime.atEnd(channels::freeze);
         runtime.loop().execute(watch::start);
         runtime.loop().every(OPENING, channels::openMissing);
+        runtime.loop().every(PeerPruning.PERIOD, pruning::applyRetention);
         chaincodes.begin();
         runtime.loop().every(HostedChaincodes.REVIEW, chaincodes::review);
         log.info(

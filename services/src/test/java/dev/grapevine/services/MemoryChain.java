@@ -71,6 +71,9 @@ public class MemoryChain implements DeliverChain {
     @Override
     public Block block(long number) {
         reads.incrementAndGet();
+        if (number < first) {
+            throw new IllegalStateException("there is no block " + number);
+        }
         return blocks.get((int) number);
     }
 

@@ -54,7 +54,7 @@ final class InfoCommand implements Runnable {
         if (info.hasBootstrappingSnapshotInfo()) {
             long first = PeerClient.firstBlock(info);
             json.put("first_block", first);
-            line("first block", Long.toUnsignedString(first) + "; the channel was joined from a snapshot");
+            line("first block", Long.toUnsignedString(first) + "; the channel was joined from a snapshot, or pruned");
         }
     }
 

@@ -54,7 +54,7 @@ final class CompareCommand implements Callable<Integer> {
         long height = Math.min(ours.getHeight(), theirs.getHeight());
         if (height <= first) {
             throw new CommandFailure(
-                    "the two peers have no block in common yet: one joined from a snapshot and starts at" + " block "
+                    "the two peers have no block in common yet: one joined from a snapshot or was pruned, and starts at block "
                             + first + ", which the other has not reached");
         }
         Pair last = new Pair(here, there, height - 1);

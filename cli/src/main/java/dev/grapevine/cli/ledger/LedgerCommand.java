@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             CompareCommand.class,
             MissingCommand.class,
+            PruneCommand.class,
             QueryCommand.class,
             RebuildCommand.class,
             ReconcileCommand.class,

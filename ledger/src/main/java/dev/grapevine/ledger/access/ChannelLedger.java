@@ -233,7 +233,7 @@ public final class ChannelLedger {
                 .history(ByteString.copyFromUtf8(chaincode), ByteString.copyFromUtf8(key), limit, Long.MAX_VALUE));
     }
 
-    /** A block; empty if there is none of that number yet. */
+    /** A block; empty if there is none of that number yet, or if it lies before the first stored block. */
     public CompletableFuture<Optional<CommittedBlock>> block(long number) {
         return ask(() -> ledger.chain().block(number).map(stored -> {
             try {
@@ -271,7 +271,7 @@ public final class ChannelLedger {
                         .ifPresent(found -> status.complete(new TransactionStatus(
                                 new Height(found.block(), found.index()),
                                 TxValidationCode.forNumber(ledger.chain().code(found)))));
-                if (ledger.chain().isBeforeFirst(id)) {
+                if (!status.isDone() && ledger.chain().isBeforeFirst(id)) {
                     throw new IllegalStateException("transaction " + id + " was committed before block "
                             + ledger.chain().first()
                             + ", with which this peer's ledger begins: ask a peer that has the whole chain");

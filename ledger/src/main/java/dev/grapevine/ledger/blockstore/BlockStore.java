@@ -30,7 +30,7 @@ import org.rocksdb.WriteBatch;
 
 /** One chain's blocks, the indexes over them, and the notes about the chain. */
 public final class BlockStore extends ChannelDatabase {
-    private ChainInfo base = ChainInfo.NONE;
+    private volatile ChainInfo base = ChainInfo.NONE;
     private long height;
     private final PreResetHeight preReset;
     private volatile long preResetHeight;
@@ -82,6 +82,36 @@ public final class BlockStore extends ChannelDatabase {
         base = new ChainInfo(before.number() + 1, before.hash(), before.previousHash());
         write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.BASE, ChainKeys.base(base)));
         height = base.height();
+    }
+
+    /**
+     * Removes the blocks up to and including one that is not the last. Their hashes, transaction IDs and validation codes stay. Not durable
+     * before a sync.
+     *
+     * @param configuration the newest configuration block among them, if there is one
+     * @param alongside goes into the same batch
+     */
+    public void prune(LastBlock last, Optional<Block> configuration, Change alongside) {
+        ChainInfo before = base;
+        ChainInfo after = new ChainInfo(last.number() + 1, last.hash(), last.previousHash());
+        // A reader that misses a block must find that the chain begins later, or it would report damage.
+        base = after;
+        try {
+            write((open, batch) -> {
+                batch.deleteRange(open.of(Table.BLOCKS), Keys.number(before.height()), Keys.number(after.height()));
+                batch.put(open.of(Table.NOTES), ChainKeys.BASE, ChainKeys.base(after));
+                if (configuration.isPresent()) {
+                    batch.put(
+                            open.of(Table.NOTES),
+                            ChainKeys.PRUNED_CONFIG,
+                            configuration.get().toByteArray());
+                }
+                alongside.put(open, batch);
+            });
+        } catch (RuntimeException e) {
+            base = before;
+            throw e;
+        }
     }
 
     /** The facts about this block that a snapshot after it has. */
@@ -159,7 +189,8 @@ public final class BlockStore extends ChannelDatabase {
         }
     }
 
-    Optional<Long> numberOf(ByteString headerHash) {
+    /** The number of the block with a header hash, also of a pruned block. */
+    public Optional<Long> numberOf(ByteString headerHash) {
         return get(Table.HASHES, headerHash.toByteArray()).map(Keys::number);
     }
 
@@ -173,7 +204,7 @@ public final class BlockStore extends ChannelDatabase {
     /** Whether a transaction of this id was in a block before the first that is here. */
     boolean isBeforeFirst(ByteString id) {
         return get(Table.IDS, Keys.transaction(id))
-                .filter(place -> place.length == 0)
+                .filter(place -> ChainKeys.isBefore(place, base.height()))
                 .isPresent();
     }
 
@@ -207,7 +238,7 @@ public final class BlockStore extends ChannelDatabase {
                 .map(ValidationResult::parse);
     }
 
-    /** Number of the newest configuration block that is here; 0 until there is one after the first block. */
+    /** Number of the newest configuration block that is here or was pruned; 0 until there is one after the first block. */
     long lastConfig() {
         return get(Table.NOTES, ChainKeys.LAST_CONFIG).map(Keys::number).orElse(0L);
     }
@@ -234,13 +265,10 @@ public final class BlockStore extends ChannelDatabase {
         }
     }
 
-    /** The serialised transactions of a block. They share the block's memory, and none of them is parsed. */
-    public List<ByteString> transactions(long number) {
-        ByteString stored = get(Table.BLOCKS, Keys.number(number))
-                .map(UnsafeByteOperations::unsafeWrap)
-                .orElseThrow(() -> damaged("block " + number + " is missing", null));
+    /** The serialised transactions of a row of {@link Table#BLOCKS}. They share its memory, and none of them is parsed. */
+    public List<ByteString> transactions(long number, byte[] row) {
         try {
-            return StoredBlock.transactions(stored);
+            return StoredBlock.transactions(UnsafeByteOperations.unsafeWrap(row));
         } catch (InvalidProtocolBufferException e) {
             throw damaged("block " + number + " does not parse", e);
         }

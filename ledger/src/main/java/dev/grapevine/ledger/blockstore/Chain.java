@@ -3,6 +3,8 @@ package dev.grapevine.ledger.blockstore;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +66,7 @@ public final class Chain {
         return tip.height();
     }
 
-    /** Number of the first block that is here: 0, unless the chain was begun with a snapshot. */
+    /** Number of the first block that is here: 0, unless the chain was begun with a snapshot or pruned. */
     public long first() {
         return store.base().height();
     }
@@ -72,14 +74,23 @@ public final class Chain {
     /** Height and the last two header hashes. */
     public ChainInfo info() {
         Tip now = tip;
-        return now.height() == first()
-                ? store.base()
-                : new ChainInfo(
-                        now.height(),
-                        now.hash(),
-                        store.parse(now.height() - 1, block(now.height() - 1).orElseThrow())
-                                .getHeader()
-                                .getPreviousHash());
+        ChainInfo base = store.base();
+        // The block is missing only if the chain has grown and was pruned meanwhile.
+        return now.height() == base.height()
+                ? base
+                : block(now.height() - 1)
+                        .map(last -> store.parse(now.height() - 1, last).getHeader())
+                        .map(header -> new ChainInfo(now.height(), now.hash(), header.getPreviousHash()))
+                        .orElseGet(() -> {
+                            requirePruned(now.height() - 1);
+                            return info();
+                        });
+    }
+
+    private void requirePruned(long missing) {
+        if (missing >= first()) {
+            throw store.damaged("block " + missing + " is missing", null);
+        }
     }
 
     /** The serialised common.Block of this number (unsigned). */
@@ -99,19 +110,23 @@ public final class Chain {
 
     /** The (first) transaction of this id. */
     public Optional<StoredTransaction> transaction(String transactionId) {
-        return position(transactionId)
-                .map(position -> new StoredTransaction(
-                        ByteString.copyFrom(store.transactions(position.block())
-                                .get(position.index())
-                                .asReadOnlyByteBuffer()),
-                        position.block(),
-                        position.index(),
-                        code(position)));
+        return position(transactionId).flatMap(position -> {
+            Optional<byte[]> row = store.get(Table.BLOCKS, Keys.number(position.block()));
+            if (row.isEmpty()) {
+                requirePruned(position.block());
+            }
+            return row.map(block -> store.transactions(position.block(), block).get(position.index()))
+                    .map(envelope -> new StoredTransaction(
+                            ByteString.copyFrom(envelope.asReadOnlyByteBuffer()),
+                            position.block(),
+                            position.index(),
+                            code(position)));
+        });
     }
 
-    /** Where the (first) transaction of this id is. No block is read. */
+    /** Where the (first) transaction of this id is, or was before its block was pruned. No block is read. */
     public Optional<TransactionPosition> position(String transactionId) {
-        return store.positionOf(ByteString.copyFromUtf8(transactionId)).filter(position -> isHere(position.block()));
+        return store.positionOf(ByteString.copyFromUtf8(transactionId)).filter(position -> position.block() < height());
     }
 
     /** A transaction's value of protos.TxValidationCode. No block is read. */
@@ -119,7 +134,7 @@ public final class Chain {
         return store.code(position);
     }
 
-    /** Whether a transaction of this id was in a block before {@link #first}; there is nothing more to know of it here. */
+    /** Whether a transaction of this id was in a block before {@link #first}. */
     public boolean isBeforeFirst(String transactionId) {
         return store.isBeforeFirst(ByteString.copyFromUtf8(transactionId));
     }
@@ -133,7 +148,11 @@ public final class Chain {
         long bytes = 0;
         long number = first;
         while (Long.compareUnsigned(number, last) <= 0 && isHere(number)) {
-            ByteString block = block(number).orElseThrow();
+            ByteString block = block(number).orElse(null);
+            if (block == null) {
+                requirePruned(number);
+                break;
+            }
             bytes += block.size();
             if (bytes > maxBytes && !found.isEmpty()) {
                 break;
@@ -149,9 +168,13 @@ public final class Chain {
         return new ChainCursor(this, number);
     }
 
-    /** The newest configuration block; none if that lies before {@link #first}. */
+    /** The newest configuration block; none if that came before the snapshot that the chain was begun with. */
     public Optional<ByteString> configBlock() {
-        return block(store.lastConfig());
+        long number = store.lastConfig();
+        Optional<ByteString> block = block(number);
+        return block.isPresent() || number >= first()
+                ? block
+                : store.get(Table.NOTES, ChainKeys.PRUNED_CONFIG).map(ByteString::copyFrom);
     }
 
     /** The configuration that came with the snapshot which the chain was begun with: a serialised common.ConfigEnvelope. */

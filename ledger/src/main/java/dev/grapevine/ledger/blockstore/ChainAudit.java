@@ -35,7 +35,7 @@ final class ChainAudit {
         }
         if (first == base.height()) {
             require(
-                    store.lastConfig() == Math.max(lastConfig, 0),
+                    lastConfig < 0 ? store.lastConfig() < Math.max(first, 1) : store.lastConfig() == lastConfig,
                     "the last configuration block is " + lastConfig + ", but the ledger records " + store.lastConfig());
         }
         return new AuditReport(height - first, transactions, bytes);

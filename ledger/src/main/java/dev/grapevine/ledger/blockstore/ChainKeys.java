@@ -13,11 +13,14 @@ public final class ChainKeys {
     /** Number of the first block whose transactions were indexed when it was written; earlier ones are indexed when they are validated. */
     static final byte[] INDEXED_FROM = "indexed-from".getBytes(StandardCharsets.UTF_8);
 
-    /** Where a chain stood when it was begun with a snapshot: the blocks before are not here. */
+    /** Where a chain stood at the snapshot that it began with, or at its last pruned block: the blocks before are not here. */
     static final byte[] BASE = "base".getBytes(StandardCharsets.UTF_8);
 
     /** Number of the first block whose stored validation codes a rebuild does not take over. */
     public static final byte[] JUDGED_ANEW_FROM = "judged-anew-from".getBytes(StandardCharsets.UTF_8);
+
+    /** The newest configuration block among the pruned ones, as it is served. */
+    static final byte[] PRUNED_CONFIG = "pruned-config".getBytes(StandardCharsets.UTF_8);
 
     /** Exists while the indexes may still name blocks that a rollback has removed. */
     static final byte[] STALE_INDEXES = "stale-indexes".getBytes(StandardCharsets.UTF_8);

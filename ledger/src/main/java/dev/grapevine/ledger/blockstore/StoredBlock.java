@@ -19,7 +19,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * NOT_VALIDATED and no commit hash. Those two metadata entries are what a committing peer says of a block, they are not
  * signed by anybody: this peer repeats no other's claim, and puts in its own {@link ValidationResult} when the block is served.
  */
-final class StoredBlock {
+public final class StoredBlock {
     private static final byte NOT_VALIDATED = (byte) TxValidationCode.NOT_VALIDATED_VALUE;
 
     private StoredBlock() {}
@@ -73,7 +73,7 @@ final class StoredBlock {
     }
 
     /** Whether the block's single transaction is a channel configuration. */
-    static boolean isConfiguration(Block block) {
+    public static boolean isConfiguration(Block block) {
         return block.getData().getDataCount() == 1
                 && TransactionHeader.of(block.getData().getData(0))
                         .filter(TransactionHeader::isChannelConfiguration)

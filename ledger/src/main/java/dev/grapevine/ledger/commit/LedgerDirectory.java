@@ -274,7 +274,8 @@ public final class LedgerDirectory implements AutoCloseable {
         Optional<ByteString> kept;
         String extent;
         try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
-            kept = store.headerHash(known.number());
+            boolean isIndexed = store.numberOf(known.hash()).equals(Optional.of(known.number()));
+            kept = isIndexed ? Optional.of(known.hash()) : store.headerHash(known.number());
             long first = store.base().height();
             extent = "has " + (store.height() - first) + " blocks from block " + first + " on";
         }

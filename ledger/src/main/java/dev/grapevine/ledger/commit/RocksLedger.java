@@ -8,6 +8,7 @@ import dev.grapevine.ledger.blockstore.Tip;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.index.ChannelIndexes;
+import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.statedb.ChannelState;
@@ -43,6 +44,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final @Nullable Validation validation;
     private final @Nullable SnapshotRequests snapshots;
     private final @Nullable ChannelPrivateData privateData;
+    private final @Nullable Pruner pruner;
     private final Committer committer;
     private final Meters.Gauge heightGauge;
     private final Meters.Gauge validatedHeight;
@@ -76,6 +78,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.privateData = validation == null ? null : validation.privateData(chain::height, loop, readers);
         this.snapshots =
                 validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
+        this.pruner = validation == null ? null : validation.pruner(chain, this::requirePrunable, this::changed);
         BlockWriter writer = validation == null
                 ? (next, validated) -> store.write(next.block().block())
                 : validation;
@@ -182,7 +185,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     }
 
     /**
-     * Runs {@code listener} on the loop whenever the height or {@link #settledHeight} may have changed, and when the ledger has been
+     * Runs {@code listener} on the loop whenever the height, {@link #first} or {@link #settledHeight} may have changed, and when the ledger has been
      * closed.
      *
      * @return ends the subscription; may be called from any thread, as this method may
@@ -285,13 +288,30 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         return Optional.ofNullable(snapshots);
     }
 
+    /** Removes old blocks; empty if the ledger does not validate. */
+    public Optional<Pruner> pruner() {
+        return Optional.ofNullable(pruner);
+    }
+
+    private void requirePrunable() {
+        ChannelState unused = currentState();
+        if (privateData != null && !privateData.hasListedAllMissing()) {
+            throw new IllegalStateException("the blocks of channel " + channel
+                    + " are being searched for missing private data; try again later");
+        }
+    }
+
+    private void changed() {
+        loop.execute(() -> changeListeners.forEach(Runnable::run));
+    }
+
     /**
      * Has codes, state and indexes computed anew from the stored blocks, from now on until {@link ChannelState#savepoint} has reached
      * the chain's height again. Blocks are appended and served meanwhile. If the process ends before, the next one goes on.
      *
      * @param from number of the first block whose signatures and reads are checked again; the codes of those before are taken over as
      *     long as they lead to the stored commit hashes
-     * @throws IllegalStateException if the ledger does not validate, or began with a snapshot
+     * @throws IllegalStateException if the ledger does not validate, began with a snapshot, or was pruned
      */
     public void rebuild(long from) {
         if (validation == null) {
@@ -331,7 +351,9 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         }
         indexes().ifPresent(ChannelIndexes::close);
         privateData().ifPresent(ChannelPrivateData::close);
+        pruner().ifPresent(Pruner::cancel);
         store.close();
-        loop.execute(() -> changeListeners.forEach(Runnable::run));
+        pruner().ifPresent(Pruner::close);
+        changed();
     }
 }

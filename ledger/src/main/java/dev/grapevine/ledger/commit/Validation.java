@@ -7,6 +7,7 @@ import dev.grapevine.ledger.ChannelRules;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.ValidationRun;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -14,6 +15,7 @@ import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.index.ChannelIndexes;
+import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
@@ -181,14 +183,22 @@ final class Validation implements BlockWriter {
      * @param from number of the first block whose verdict is not taken over
      */
     void restart(long from) {
-        long first = chain.base().height();
-        if (first > 0) {
-            throw new IllegalStateException("the ledger of channel " + channel
-                    + " was created from a snapshot and lacks the blocks before " + first
-                    + ", so its state cannot be rebuilt; leave the channel, move its ledger away, and join"
-                    + " from a snapshot again");
-        }
-        rebuildFrom = from;
+        // The lock keeps a pruning from starting between the check and the order.
+        state.exclusively(() -> {
+            long first = chain.base().height();
+            if (first > 0) {
+                throw new IllegalStateException("the ledger of channel " + channel
+                        + " was created from a snapshot or pruned, and lacks the blocks before " + first
+                        + ", so its state cannot be rebuilt; leave the channel, move its ledger away, and join"
+                        + " again");
+            }
+            rebuildFrom = from;
+        });
+    }
+
+    /** The pruning of the channel, with the arguments of {@link Pruner}. */
+    Pruner pruner(Chain durable, Runnable requireReady, Runnable onPruned) {
+        return new Pruner(channel, state, durable, requireReady, onPruned);
     }
 
     /** Begins with the part of a block's validation that needs no state; null if the workers refuse it. On any thread. */

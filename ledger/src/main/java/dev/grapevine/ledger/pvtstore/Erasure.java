@@ -3,6 +3,7 @@ package dev.grapevine.ledger.pvtstore;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.ManualCompaction;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
@@ -10,11 +11,7 @@ import dev.grapevine.ledger.state.Height;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -26,20 +23,16 @@ final class Erasure implements AutoCloseable {
     static final Duration AFTER_EXPIRY = Duration.ofHours(22);
     /** A push that names a purged key may belong to a transaction that writes the key anew, and gets this long to be ordered. */
     private static final Duration GRACE = Duration.ofMinutes(30);
-    /** Seconds to wait for simulations that still read the state from before a removal. */
-    private static final int PATIENCE = 60;
 
     private static final byte[] ORDERED = "erasure-ordered".getBytes(StandardCharsets.UTF_8);
     private static final byte[] BEGUN = "erasure-begun".getBytes(StandardCharsets.UTF_8);
 
     private final PrivateTables tables;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final CompactRangeOptions compaction = new CompactRangeOptions()
-            .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
-            .setExclusiveManualCompaction(false);
+    private final ManualCompaction compaction;
 
     Erasure(PrivateTables tables) {
         this.tables = tables;
+        this.compaction = new ManualCompaction(tables.chain);
     }
 
     /** Orders an erasure for the first look after a moment, unless an earlier one is ordered. */
@@ -69,14 +62,8 @@ final class Erasure implements AutoCloseable {
             put(changes, BEGUN, now);
         });
         removePushes(now);
-        if (awaitReaders()) {
-            tables.chain.writeFiles(open -> {
-                open.flush();
-                for (Table table :
-                        List.of(Table.TRANSIENT, Table.PRIVATE_SETS, Table.PRIVATE_KEYS, Table.PRIVATE_INDEXES)) {
-                    open.db().compactRange(open.of(table), null, null, compaction);
-                }
-            });
+        if (compaction.awaitReaders()) {
+            compaction.rewrite(Table.TRANSIENT, Table.PRIVATE_SETS, Table.PRIVATE_KEYS, Table.PRIVATE_INDEXES);
             tables.write(changes -> changes.batch.delete(changes.open.of(Table.NOTES), BEGUN));
         }
     }
@@ -103,29 +90,9 @@ final class Erasure implements AutoCloseable {
         }
     }
 
-    /** A compaction keeps whatever an open snapshot of the database can still see. */
-    private boolean awaitReaders() {
-        long sequence = tables.chain.use(open -> open.db().getLatestSequenceNumber());
-        try {
-            for (int second = 0; second < PATIENCE; second++) {
-                long oldest = tables.chain.use(open -> open.db().getLongProperty("rocksdb.oldest-snapshot-sequence"));
-                if (oldest == 0 || oldest >= sequence) {
-                    return true;
-                }
-                if (closed.await(1, TimeUnit.SECONDS)) {
-                    return false;
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return false;
-    }
-
     /** Interrupts an erasure, which the next start begins anew. From any thread. */
     void cancel() {
-        closed.countDown();
-        compaction.setCanceled(true);
+        compaction.cancel();
     }
 
     /** Call this when no erasure runs any more. */

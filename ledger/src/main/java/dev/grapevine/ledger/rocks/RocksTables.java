@@ -98,7 +98,9 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setCompressionType(CompressionType.NO_COMPRESSION)
             // Blocks go to blob files: compactions then move keys of eight bytes instead of megabytes.
             .setEnableBlobFiles(true)
-            .setMinBlobSize(0);
+            .setMinBlobSize(0)
+            // Pruning frees whole files.
+            .setBlobFileSize(64 * MIB);
     private final List<ColumnFamilyHandle> handles = new ArrayList<>();
     private final Map<Table, ColumnFamilyHandle> tables = new EnumMap<>(Table.class);
     private final RocksDB db;

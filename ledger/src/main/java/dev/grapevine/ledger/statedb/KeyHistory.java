@@ -5,6 +5,7 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
@@ -30,7 +31,7 @@ import org.rocksdb.WriteBatch;
  * The changes to one public key in a snapshot, the newest first, read in chunks.
  *
  * <p>RocksDB reads a block only as a whole, so the row of a change holds the change itself. The row is empty if the value is large, or if
- * an earlier version wrote it; then the change is looked up in its transaction.
+ * an earlier version wrote it; then the change is looked up in its transaction. {@link DetachedHistory} fills such rows when their block is pruned.
  */
 final class KeyHistory implements Iterator<KeyModification> {
     /** A larger value is not stored a second time. */
@@ -70,15 +71,14 @@ final class KeyHistory implements Iterator<KeyModification> {
             batch.put(
                     open.of(Table.HISTORY),
                     StateKeys.history(entry.space(), entry.write().key(), new Height(block.number(), transaction)),
-                    row(block.transactionIds().get(transaction), time, entry.write()));
+                    entry.write().value().size() > MAX_VALUE_BYTES
+                            ? new byte[0]
+                            : row(block.transactionIds().get(transaction), time, entry.write()));
         }
     }
 
     /** Seconds (8 bytes), nanoseconds (4), whether it is a deletion (1), the length of the transaction's id (4), the id and the value. */
-    private static byte[] row(ByteString id, Instant time, KeyAccess.Write write) {
-        if (write.value().size() > MAX_VALUE_BYTES) {
-            return new byte[0];
-        }
+    static byte[] row(ByteString id, Instant time, KeyAccess.Write write) {
         return ByteBuffer.allocate(Long.BYTES
                         + 2 * Integer.BYTES
                         + 1
@@ -125,7 +125,11 @@ final class KeyHistory implements Iterator<KeyModification> {
     private List<ByteString> transactions(long block) {
         List<ByteString> transactions = block == lastBlock ? lastTransactions.get() : null;
         if (transactions == null) {
-            transactions = chain.transactions(block);
+            // The snapshot that shows the empty row also shows its block, even if that has been pruned since.
+            transactions = chain.transactions(
+                    block,
+                    snapshot.get(Table.BLOCKS, Keys.number(block))
+                            .orElseThrow(() -> chain.damaged("block " + block + " is missing", null)));
             lastBlock = block;
             lastTransactions = new WeakReference<>(transactions);
         }

@@ -260,6 +260,11 @@ public final class RocksStateStore implements StateStore {
         savepoint = last;
     }
 
+    /** Another object after each rebuild and each reopening. */
+    Object build() {
+        return build;
+    }
+
     StateRevision revision() {
         return new StateRevision(build, savepoint.height());
     }

@@ -34,7 +34,8 @@ public final class Settings {
     private static final Set<String> FALSE = Set.of("false", "f", "0");
 
     /** A slip in one of these would have a peer begin with empty ledgers somewhere else. */
-    private static final Set<String> STORAGE = Set.of("peer.fileSystemPath", "ledger.snapshots.rootDir");
+    private static final Set<String> STORAGE =
+            Set.of("peer.fileSystemPath", "ledger.snapshots.rootDir", "ledger.retention.archiveDir");
 
     private static final Pattern SIZE = Pattern.compile("(\\d{1,18})\\s*([kmg]?)b?");
 

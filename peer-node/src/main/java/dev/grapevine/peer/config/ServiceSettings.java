@@ -32,7 +32,34 @@ public record ServiceSettings(
         StateDatabase stateDatabase,
         Optional<Path> snapshots,
         ChaincodeSettings chaincode,
-        CouchDbSettings couchDb) {
+        CouchDbSettings couchDb,
+        RetentionSettings retention) {
+    /** For a peer that keeps all blocks. */
+    public ServiceSettings(
+            Duration authenticationTimeWindow,
+            int endorserConcurrency,
+            int deliverConcurrency,
+            GatewaySettings gateway,
+            boolean discoveryEnabled,
+            boolean orgMembersAllowedAccess,
+            StateDatabase stateDatabase,
+            Optional<Path> snapshots,
+            ChaincodeSettings chaincode,
+            CouchDbSettings couchDb) {
+        this(
+                authenticationTimeWindow,
+                endorserConcurrency,
+                deliverConcurrency,
+                gateway,
+                discoveryEnabled,
+                orgMembersAllowedAccess,
+                stateDatabase,
+                snapshots,
+                chaincode,
+                couchDb,
+                RetentionSettings.OFF);
+    }
+
     /** With Fabric's defaults for CouchDB. */
     public ServiceSettings(
             Duration authenticationTimeWindow,
@@ -83,7 +110,8 @@ public record ServiceSettings(
                 database,
                 snapshots,
                 chaincode,
-                couchDb);
+                couchDb,
+                retention);
     }
 
     /** The same for a peer that builds and launches chaincode in the given ways. */
@@ -97,7 +125,25 @@ public record ServiceSettings(
                 orgMembersAllowedAccess,
                 stateDatabase,
                 snapshots,
-                chaincode.withLaunch(launch));
+                chaincode.withLaunch(launch),
+                couchDb,
+                retention);
+    }
+
+    /** The same for a peer that prunes old blocks. */
+    public ServiceSettings withRetention(RetentionSettings kept) {
+        return new ServiceSettings(
+                authenticationTimeWindow,
+                endorserConcurrency,
+                deliverConcurrency,
+                gateway,
+                discoveryEnabled,
+                orgMembersAllowedAccess,
+                stateDatabase,
+                snapshots,
+                chaincode,
+                couchDb,
+                kept);
     }
 
     static ServiceSettings read(Settings settings) {
@@ -111,7 +157,8 @@ public record ServiceSettings(
                 database(settings),
                 settings.path("ledger.snapshots.rootDir"),
                 ChaincodeSettings.read(settings),
-                CouchDbSettings.read(settings));
+                CouchDbSettings.read(settings),
+                RetentionSettings.read(settings));
     }
 
     private static StateDatabase database(Settings settings) {

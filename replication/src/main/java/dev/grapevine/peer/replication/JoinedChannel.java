@@ -192,7 +192,7 @@ public final class JoinedChannel {
     }
 
     void start() {
-        gossip.beginsWith(ledger.first());
+        announceFirstBlock();
         gossip.updateLedgerHeight(ledger.height());
         configuration.takeEffect(configuration.settings());
         state.start();
@@ -332,6 +332,11 @@ public final class JoinedChannel {
 
     public boolean hasLeft() {
         return left;
+    }
+
+    /** Tells other peers the ledger's first block, so that they ask elsewhere for pruned blocks. */
+    public void announceFirstBlock() {
+        gossip.beginsWith(ledger.first());
     }
 
     /** Says which committed chaincodes are installed here. */

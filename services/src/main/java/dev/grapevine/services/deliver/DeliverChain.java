@@ -18,7 +18,7 @@ public interface DeliverChain {
         return height();
     }
 
-    /** Number of the first block that is here: 0, unless the channel was joined with a snapshot. */
+    /** Number of the first block that is here: 0, unless the channel was joined with a snapshot or pruned. It may grow at any time. */
     default long first() {
         return 0;
     }

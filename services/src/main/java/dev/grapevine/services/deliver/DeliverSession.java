@@ -7,6 +7,7 @@ import dev.grapevine.services.deliver.SeekParser.Seek;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -190,13 +191,30 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             end(Status.FORBIDDEN);
             return false;
         }
-        client.onNext(responses.block(
-                SeekContent.of(chain.block(next), current.info().getContentType()), chain, current.signed()));
+        Optional<Block> block = unlessPruned(chain);
+        if (block.isEmpty()) {
+            end(Status.NOT_FOUND);
+            return false;
+        }
+        client.onNext(
+                responses.block(SeekContent.of(block.get(), current.info().getContentType()), chain, current.signed()));
         next++;
         if (next == 0 || range.isBeyond(next)) {
             finishSeek();
         }
         return true;
+    }
+
+    /** A pruning may overtake a slow client at any moment, so the first block is looked at after the read. */
+    private Optional<Block> unlessPruned(DeliverChain chain) {
+        try {
+            return Optional.of(chain.block(next));
+        } catch (IllegalStateException missing) {
+            if (Long.compareUnsigned(next, chain.first()) >= 0) {
+                throw missing;
+            }
+            return Optional.empty();
+        }
     }
 
     private void finishSeek() {

@@ -2,7 +2,7 @@ package dev.grapevine.services.gateway;
 
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.ChannelLedger;
-import dev.grapevine.ledger.access.CommittedTransaction;
+import dev.grapevine.ledger.blockstore.TransactionPosition;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
@@ -10,7 +10,6 @@ import dev.grapevine.services.deliver.AuthorisedReader;
 import io.grpc.Status.Code;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Clock;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.gateway.ChaincodeEventsRequest;
 import org.hyperledger.fabric.protos.gateway.ChaincodeEventsResponse;
@@ -33,20 +32,14 @@ record ChaincodeEvents(ServedChannels channels, Executor executor, Clock clock) 
         if (request.getChaincodeId().isEmpty()) {
             throw GatewayErrors.of(Code.INVALID_ARGUMENT, "the request must name a chaincode");
         }
-        long position = position(request.getStartPosition(), channel.readable());
+        long first = start(
+                channel, request.getAfterTransactionId(), position(request.getStartPosition(), channel.readable()));
         EventStream events = new EventStream(
                 client,
                 new EventSelection(request.getChaincodeId(), request.getAfterTransactionId()),
                 new AuthorisedReader(channel.forReadersOf(RESOURCE), caller, clock));
         events.watchClient();
-        CompletableFuture<Void> unused = start(channel.readable(), request.getAfterTransactionId(), position)
-                .thenAccept(first -> channel.readable()
-                        .blocks(Height.ofBlock(first), executor)
-                        .subscribe(events))
-                .exceptionally(failure -> {
-                    events.onError(failure);
-                    return null;
-                });
+        channel.readable().blocks(Height.ofBlock(first), executor).subscribe(events);
     }
 
     private static long position(SeekPosition position, ChannelLedger ledger) {
@@ -61,13 +54,11 @@ record ChaincodeEvents(ServedChannels channels, Executor executor, Clock clock) 
         };
     }
 
-    /** The block of the client's last transaction if this peer has that transaction, else the requested position. */
-    private static CompletableFuture<Long> start(ChannelLedger ledger, String after, long position) {
-        return after.isEmpty()
-                ? CompletableFuture.completedFuture(position)
-                : ledger.transaction(after)
-                        .thenApply(found -> found.map(CommittedTransaction::place)
-                                .map(Height::block)
-                                .orElse(position));
+    /**
+     * The block of the client's last transaction if this peer knows it, else the requested position. If that block was pruned, the stream
+     * fails rather than skip the events since then.
+     */
+    private static long start(ServedChannel channel, String after, long position) {
+        return channel.chain().position(after).map(TransactionPosition::block).orElse(position);
     }
 }

@@ -117,6 +117,17 @@ class BlockEventServiceTest {
     }
 
     @Test
+    void aClientThatAPruningOvertakesIsToldThatItsNextBlockIsNotFound() {
+        requests.onNext(seek(NEWEST, FOREVER));
+        assertBlock(2);
+
+        chain.first = 4;
+        chain.commit(TestBlocks.block(3));
+
+        assertStatus(Status.NOT_FOUND);
+    }
+
+    @Test
     void fromNewestToNewestIsOneBlock() {
         requests.onNext(seek(NEWEST, NEWEST));
 

@@ -3,12 +3,14 @@ package dev.grapevine.services.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.services.Received;
 import dev.grapevine.services.RecordedLedger;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.hyperledger.fabric.protos.gateway.ChaincodeEventsRequest;
 import org.hyperledger.fabric.protos.gateway.ChaincodeEventsResponse;
 import org.hyperledger.fabric.protos.gateway.SignedChaincodeEventsRequest;
@@ -98,6 +100,23 @@ class ChaincodeEventsTest {
         assertEvents(withoutEvent.next(), FIRST, 2);
         ledger.commit(SECOND + 1);
         assertEvents(toCome.next(), SECOND, 11);
+    }
+
+    @Test
+    void failsRatherThanSkipEventsIfTheClientsLastTransactionWasPruned() throws IOException {
+        ledger.commit(FIRST + 2);
+        ledger.channels
+                .all()
+                .iterator()
+                .next()
+                .ledger()
+                .pruner()
+                .orElseThrow()
+                .prune(FIRST + 1, Optional.empty(), Progress.NONE);
+
+        Received<ChaincodeEventsResponse> events = listen(request().setAfterTransactionId(RecordedLedger.id(FIRST, 0)));
+
+        assertThat(events.next()).isInstanceOf(io.grpc.Status.Code.class).isNotEqualTo(io.grpc.Status.Code.OK);
     }
 
     @Test

@@ -1,0 +1,108 @@
+package dev.grapevine.cli.ledger;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.cli.CommandRun;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.RecordedNetwork;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Prunes a peer that has taken over a Go peer's 31 blocks of {@code lab}. */
+@Tag("system")
+class PruneCommandTest {
+    @TempDir
+    private Path folder;
+
+    private final String address;
+
+    PruneCommandTest() throws IOException {
+        address = "127.0.0.1:" + Ports.free();
+    }
+
+    private Path organisation() {
+        return folder.resolve("crypto/peerOrganizations/org1.lab");
+    }
+
+    private CommandRun run(String user, String line) {
+        Stream<String> caller = Stream.of(
+                "--channel=lab",
+                "--peer=" + address,
+                "--msp-id=Org1MSP",
+                "--msp-dir=" + organisation().resolve("users/" + user + "@org1.lab/msp"));
+        return CommandRun.of(Stream.concat(Stream.of(line.split(" ")), caller).toArray(String[]::new));
+    }
+
+    private GossipPeer start(NodeResources resources) {
+        Path msp = organisation().resolve("peers/peer0.org1.lab/msp");
+        GossipPeer peer = GossipPeer.create(
+                PeerOptions.embedded(msp, new MspId("Org1MSP"), address, folder.resolve("data")),
+                resources,
+                Meters.NONE);
+        peer.start().join();
+        return peer;
+    }
+
+    @Test
+    void anAdministratorPrunesIntoAnArchiveThatReplays() {
+        RecordedNetwork.unpack("go-peer/crypto.zip", folder);
+        RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
+        String archive = " --archive " + folder.resolve("archive");
+        try (NodeResources resources = NodeResources.create(1, 2)) {
+            try (GossipPeer peer = start(resources)) {
+                eventually(() -> assertThat(run("Admin", "ledger prune --keep 11 --dry-run" + archive)
+                                .out())
+                        .startsWith("would prune blocks 0 to 19 of lab: ")
+                        .contains("would no longer serve these blocks"));
+                assertThat(folder.resolve("archive")).doesNotExist();
+                assertThat(run("User1", "ledger prune --keep 1").err()).containsIgnoringCase("admin");
+                assertThat(run("Admin", "ledger prune --below 31").err()).contains("is 30 and is never pruned");
+                assertThat(run("Admin", "ledger prune --keep 1 --archive here").err())
+                        .contains("not an absolute path");
+
+                assertThat(run("Admin", "ledger prune --keep 11" + archive).out())
+                        .startsWith("pruned blocks 0 to 19 of lab: ");
+                assertThat(run("Admin", "ledger prune --below 25 --json" + archive)
+                                .json()
+                                .path("blocks")
+                                .asInt())
+                        .isEqualTo(5);
+            }
+
+            // The Go peer's files do not bring the blocks back.
+            try (GossipPeer peer = start(resources)) {
+                assertThat(run("Admin", "ledger prune --below 20").out()).contains("lab begins with block 25");
+                assertThat(run("User1", "channel info --json")
+                                .json()
+                                .path("first_block")
+                                .asInt())
+                        .isEqualTo(25);
+            }
+        }
+
+        assertThat(CommandRun.of(
+                                "ledger",
+                                "replay",
+                                folder.resolve("archive/lab").toString())
+                        .out())
+                .startsWith("25 blocks, no differences");
+    }
+
+    @Test
+    void theExtentMustBeGivenOnce() {
+        assertThat(Stream.of("", " --below 3 --keep 3", " --keep 0", " --below -1"))
+                .allSatisfy(extent -> assertThat(
+                                run("Admin", "ledger prune" + extent).exitCode())
+                        .isEqualTo(2));
+    }
+}

@@ -1,0 +1,224 @@
+package dev.grapevine.ledger.prune;
+
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.StoredBlock;
+import dev.grapevine.ledger.rocks.ManualCompaction;
+import dev.grapevine.ledger.snapshot.LastBlock;
+import dev.grapevine.ledger.statedb.DetachedHistory;
+import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Progress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.hyperledger.fabric.protos.common.Block;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Prunes one channel while it commits. The blocks go in slices, the oldest first. A slice is read and archived outside the commit lock, and
+ * then removed in one batch, so a kill at any moment leaves a whole ledger that begins somewhere on the way. The methods block their thread.
+ */
+public final class Pruner implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Pruner.class);
+    private static final int SLICE_BYTES = 4 << 20;
+
+    /** Space is freed this often on the way, because the history may grow by nearly as much as the blocks shrink. */
+    private static final long BYTES_BETWEEN_COMPACTIONS = 1L << 30;
+
+    private final ChannelId channel;
+    private final RocksStateStore state;
+    private final BlockStore store;
+    private final Chain chain;
+    private final Runnable requireReady;
+    private final Runnable onPruned;
+    private final ManualCompaction compaction;
+    private final Lock turn = new ReentrantLock();
+
+    /**
+     * @param requireReady throws an {@link IllegalStateException} while anything still needs the old blocks
+     * @param onPruned runs whenever the chain begins at a later block
+     */
+    public Pruner(ChannelId channel, RocksStateStore state, Chain chain, Runnable requireReady, Runnable onPruned) {
+        this.channel = channel;
+        this.state = state;
+        this.store = state.chain();
+        this.chain = chain;
+        this.requireReady = requireReady;
+        this.onPruned = onPruned;
+        this.compaction = new ManualCompaction(store);
+    }
+
+    /** Reads the blocks that {@link #prune} would remove, and changes nothing. */
+    public PruneSummary dryRun(long below, Progress progress) throws IOException {
+        return inTurn(below, () -> new Pass(below, progress).run(slice -> {}));
+    }
+
+    /**
+     * Removes the blocks below a number, and frees their space and that of an interrupted pruning.
+     *
+     * @param below unsigned
+     * @param archive the directory below which the blocks are written first
+     * @throws IllegalArgumentException if the last block would be removed
+     * @throws IllegalStateException if the ledger cannot be pruned at present
+     * @throws IOException if the archive cannot be written
+     */
+    public PruneSummary prune(long below, Optional<Path> archive, Progress progress) throws IOException {
+        return inTurn(below, () -> {
+            Removal removal = new Removal(
+                    archive.isPresent()
+                            ? Optional.of(BlockArchive.open(archive.get(), channel, store.base()))
+                            : Optional.empty());
+            PruneSummary removed = new Pass(below, progress).run(removal);
+            progress.report("freeing the disk space");
+            long remaining = free();
+            LOG.info(
+                    "Pruned blocks: channel={} blocks={} bytes={} firstBlock={}",
+                    channel,
+                    removed.first() - removed.from(),
+                    removed.blockBytes(),
+                    removed.first());
+            return new PruneSummary(
+                    removed.from(),
+                    removed.first(),
+                    removed.transactions(),
+                    removed.blockBytes(),
+                    removed.historyBytes(),
+                    remaining);
+        });
+    }
+
+    private interface Job {
+        PruneSummary run() throws IOException;
+    }
+
+    private PruneSummary inTurn(long below, Job job) throws IOException {
+        requireReady.run();
+        long last = chain.height() - 1;
+        if (Long.compareUnsigned(below, last) > 0) {
+            throw new IllegalArgumentException("the last block of channel " + channel + " is " + last
+                    + " and is never pruned, so the blocks below " + Long.toUnsignedString(below) + " cannot all go");
+        }
+        if (!turn.tryLock()) {
+            throw new IllegalStateException("channel " + channel + " is being pruned already; try again later");
+        }
+        try {
+            return job.run();
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private long free() {
+        if (!compaction.awaitReaders()) {
+            LOG.warn("Readers still hold pruned blocks, whose space the next pruning frees: channel={}", channel);
+        }
+        return compaction.freeBlocksBelow(chain.first());
+    }
+
+    /** Consecutive blocks with the history that depends on them. */
+    private record Slice(List<Block> blocks, long bytes, DetachedHistory history) {}
+
+    private interface SliceAction {
+        void take(Slice slice) throws IOException;
+    }
+
+    /** Reads the blocks from the first one on, and counts them. */
+    private final class Pass {
+        private final long from = chain.first();
+        private final long below;
+        private final Progress progress;
+        private long next = from;
+
+        Pass(long below, Progress progress) {
+            this.below = below;
+            this.progress = progress;
+        }
+
+        PruneSummary run(SliceAction action) throws IOException {
+            long transactions = 0;
+            long blockBytes = 0;
+            long historyBytes = 0;
+            while (next < below) {
+                progress.report((next - from) + " of " + (below - from) + " blocks done");
+                Slice slice = read();
+                action.take(slice);
+                transactions += slice.blocks().stream()
+                        .mapToLong(block -> block.getData().getDataCount())
+                        .sum();
+                blockBytes += slice.bytes();
+                historyBytes += slice.history().bytes();
+            }
+            return new PruneSummary(from, next, transactions, blockBytes, historyBytes, 0);
+        }
+
+        private Slice read() {
+            // In this order, so that a rebuild fails either the check or the write of the history.
+            DetachedHistory history = new DetachedHistory(state);
+            requireReady.run();
+            List<Block> blocks = new ArrayList<>();
+            long bytes = 0;
+            for (; next < below && bytes < SLICE_BYTES; next++) {
+                Block block = store.load(next);
+                history.add(block);
+                blocks.add(block);
+                bytes += block.getSerializedSize();
+            }
+            return new Slice(blocks, bytes, history);
+        }
+    }
+
+    private final class Removal implements SliceAction {
+        private final Optional<BlockArchive> archive;
+        private long unfreed;
+
+        Removal(Optional<BlockArchive> archive) {
+            this.archive = archive;
+        }
+
+        @Override
+        public void take(Slice slice) throws IOException {
+            if (archive.isPresent()) {
+                for (Block block : slice.blocks()) {
+                    archive.get().add(block);
+                }
+            }
+            Optional<Block> configuration =
+                    slice.blocks().stream().filter(StoredBlock::isConfiguration).reduce((older, newer) -> newer);
+            long first = slice.blocks().get(0).getHeader().getNumber();
+            LastBlock last =
+                    LastBlock.of(slice.blocks().get(slice.blocks().size() - 1).getHeader());
+            Runnable sync = store.laterSync();
+            state.exclusively(() -> {
+                requireReady.run();
+                if (chain.first() != first) {
+                    throw new IllegalStateException("the ledger was reopened during the pruning; try again");
+                }
+                store.prune(last, configuration, slice.history()::put);
+            });
+            onPruned.run();
+            sync.run();
+            unfreed += slice.bytes();
+            if (unfreed >= BYTES_BETWEEN_COMPACTIONS) {
+                free();
+                unfreed = 0;
+            }
+        }
+    }
+
+    /** Interrupts a compaction, so that the database can be closed without waiting for it. */
+    public void cancel() {
+        compaction.cancel();
+    }
+
+    /** Call this after the database is closed. */
+    @Override
+    public void close() {
+        compaction.close();
+    }
+}

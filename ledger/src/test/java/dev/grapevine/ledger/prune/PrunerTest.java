@@ -1,0 +1,315 @@
+package dev.grapevine.ledger.prune;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static dev.grapevine.ledger.HandmadeChannel.NAME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.Policies;
+import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.access.TransactionStatus;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.ChainInfo;
+import dev.grapevine.ledger.blockstore.TransactionPosition;
+import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.compose.DefinitionChanges;
+import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.time.EventLoop;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
+import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A ledger of Org1 whose block 1 defines the chaincode {@code shop} with a collection of Org2. */
+class PrunerTest {
+    private static final ByteString SHOP = copyFromUtf8("shop");
+    private static final ByteString KEY = copyFromUtf8("key");
+    private static final String LARGE = "v".repeat(3000);
+    private static final ValidationSettings SETTINGS = new ValidationSettings(
+            StateDatabase.LEVELDB,
+            SignatureProvider.fastest(),
+            ForkJoinPool.commonPool(),
+            new PrivateDataSettings(new MspId("Org1MSP"), 1000));
+
+    @TempDir
+    private Path folder;
+
+    private final HandmadeChannel channel = new HandmadeChannel();
+    private final EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
+    private LedgerDirectory ledgers;
+    private RocksLedger ledger;
+    private int definitions;
+
+    @BeforeEach
+    void create() throws IOException {
+        ledgers = LedgerDirectory.open(folder.resolve("ledgers"), Meters.NONE);
+        ledgers.create(NAME, channel.genesis().toByteString());
+        ledger = ledgers.open(NAME, loop, SETTINGS);
+        define("Org2MSP");
+    }
+
+    @AfterEach
+    void close() {
+        ledger.close();
+        ledgers.close();
+        loop.close();
+    }
+
+    private void reopen() {
+        ledger.close();
+        ledger = ledgers.open(NAME, loop, SETTINGS);
+    }
+
+    private void define(String... members) {
+        CollectionPolicyConfig.Builder policy = CollectionPolicyConfig.newBuilder()
+                .setSignaturePolicy(SignaturePolicy.outOf(
+                        1,
+                        Stream.of(members)
+                                .map(member -> SignaturePolicy.role(member, MSPRoleType.MEMBER))
+                                .toList()));
+        append(channel.endorsed(
+                DefinitionChanges.LIFECYCLE,
+                DefinitionChanges.define(
+                        "shop",
+                        ++definitions,
+                        HandmadeChannel.MAJORITY.toByteString(),
+                        Policies.collections(Policies.collection("prices").setMemberOrgsPolicy(policy)))));
+    }
+
+    /** Commits a block, and waits until the ledger has nothing left to do. */
+    private Envelope append(Envelope transaction) {
+        long number = ledger.height();
+        CompletableFuture<Optional<Throwable>> appended = new CompletableFuture<>();
+        ledger.append(
+                new TestChain(NAME).of(number, ledger.lastHash(), transaction.toByteString()),
+                failure -> appended.complete(Optional.ofNullable(failure)));
+        assertThat(appended.join()).isEmpty();
+        while (ledger.settledHeight() <= number
+                || !ledger.privateData().orElseThrow().hasListedAllMissing()) {
+            Thread.onSpinWait();
+        }
+        return transaction;
+    }
+
+    private static ChaincodeChanges shop() {
+        return ChaincodeChanges.of("shop");
+    }
+
+    private Envelope commit(ChaincodeChanges changes) {
+        return append(channel.endorsed("shop", changes));
+    }
+
+    /** Adds blocks of a mebibyte whose transactions are invalid, so that nothing of them is in the history. */
+    private void fill(int blocks) {
+        for (int block = 0; block < blocks; block++) {
+            commit(shop().read("absent", new Height(1, 0)).write("key", ByteString.copyFrom(new byte[1 << 20])));
+        }
+    }
+
+    private Pruner pruner() {
+        return ledger.pruner().orElseThrow();
+    }
+
+    private PruneSummary pruneAll() throws IOException {
+        return pruner().prune(ledger.height() - 1, Optional.empty(), Progress.NONE);
+    }
+
+    private List<KeyModification> history() {
+        return ledger.currentState().history(SHOP, KEY, 100, Long.MAX_VALUE);
+    }
+
+    private static String id(Envelope transaction) {
+        return TransactionParser.id(transaction.toByteString()).toStringUtf8();
+    }
+
+    private long bytesOfBlockFiles() {
+        return Arrays.stream(folder.resolve("ledgers/handmade/chain").toFile().listFiles())
+                .filter(file -> file.getName().matches(".*\\.(blob|log)"))
+                .mapToLong(File::length)
+                .sum();
+    }
+
+    @Test
+    void theHistoryStaysWholeAlsoWhereItPointedIntoBlocks() throws IOException {
+        commit(shop().write("key", "small"));
+        commit(shop().write("key", LARGE + "first").write("key", LARGE + "second"));
+        commit(shop().delete("key"));
+        commit(shop().write("key", LARGE));
+        List<KeyModification> before = history();
+
+        PruneSummary summary = pruneAll();
+        reopen();
+
+        assertThat(ledger.first()).isEqualTo(5);
+        assertThat(history()).hasSize(4).isEqualTo(before);
+        assertThat(summary.historyBytes()).isBetween(3000L, 3200L);
+    }
+
+    @Test
+    void aSimulationThatBeganBeforeThePruningStillReadsTheHistory() throws IOException {
+        commit(shop().write("key", LARGE));
+        commit(shop());
+        List<KeyModification> read = new ArrayList<>();
+        LedgerMoment moment = ledger.moment();
+
+        pruner().prune(3, Optional.empty(), status -> {
+            if (ledger.first() == 3) {
+                try (moment) {
+                    moment.history(SHOP, KEY).forEachRemaining(read::add);
+                }
+            }
+        });
+
+        assertThat(read).hasSize(1).isEqualTo(history());
+    }
+
+    @Test
+    void transactionIdsAndTheConfigurationOutliveTheirBlocks() throws IOException {
+        Envelope old = commit(shop().write("key", "old"));
+        commit(shop());
+        ByteString genesis = ledger.chain().configBlock().orElseThrow();
+        ChainInfo info = ledger.chain().info();
+
+        pruneAll();
+        ledger.close();
+        ledgers.leave(NAME);
+        ledgers.rejoin(NAME, channel.genesis().toByteString());
+        reopen();
+
+        Chain chain = ledger.chain();
+        assertThat(chain.info()).isEqualTo(info);
+        assertThat(chain.configBlock()).contains(genesis);
+        assertThat(chain.blocks(2, 3, Long.MAX_VALUE)).isEmpty();
+        assertThat(chain.transaction(id(old))).isEmpty();
+        assertThat(chain.isBeforeFirst(id(old))).isTrue();
+        assertThat(new ChannelLedger(ledger, Runnable::run).committed(id(old)).join())
+                .isEqualTo(new TransactionStatus(new Height(2, 0), TxValidationCode.VALID));
+        append(old);
+        assertThat(chain.code(new TransactionPosition(4, 0))).isEqualTo(TxValidationCode.DUPLICATE_TXID_VALUE);
+        assertThat(chain.verify().blocks()).isEqualTo(2);
+        assertThatThrownBy(() -> ledger.rebuild(0)).hasMessageContaining("lacks the blocks before 3");
+    }
+
+    @Test
+    void aDryRunChangesNothingAndPredictsThePruningWhichFreesTheSpace() throws IOException {
+        fill(5);
+        commit(shop().write("key", LARGE));
+        commit(shop());
+        // Blocks that stay now share a file with the pruned ones.
+        reopen();
+
+        PruneSummary predicted = pruner().dryRun(8, Progress.NONE);
+
+        assertThat(ledger.chain().verify().blocks()).isEqualTo(9);
+        assertThat(bytesOfBlockFiles()).isGreaterThan(5 << 20);
+        PruneSummary pruned = pruneAll();
+        assertThat(pruned)
+                .usingRecursiveComparison()
+                .ignoringFields("remainingBytes")
+                .isEqualTo(predicted);
+        assertThat(pruned.transactions()).isEqualTo(8);
+        assertThat(pruned.remainingBytes()).isLessThan(10_000);
+        // RocksDB deletes files in the background, and closing waits for that.
+        ledger.close();
+        assertThat(bytesOfBlockFiles()).isLessThan(10_000);
+    }
+
+    @Test
+    void anInterruptedPruningLeavesAWholeLedgerAndIsFinishedByTheNext() throws IOException {
+        fill(5);
+        commit(shop());
+        List<ByteString> blocks = ledger.chain().blocks(0, 6, Long.MAX_VALUE);
+        Optional<Path> archive = Optional.of(folder.resolve("archive"));
+
+        assertThatThrownBy(() -> pruner().prune(7, archive, status -> {
+                    if (ledger.first() > 0) {
+                        throw new CancellationException();
+                    }
+                }))
+                .isInstanceOf(CancellationException.class);
+        reopen();
+
+        assertThat(ledger.first()).isEqualTo(6);
+        assertThat(ledger.chain().verify().blocks()).isEqualTo(2);
+        assertThat(pruner().prune(7, archive, Progress.NONE).remainingBytes()).isLessThan(10_000);
+        for (int number = 0; number < 7; number++) {
+            assertThat(Block.parseFrom(Files.readAllBytes(folder.resolve("archive/handmade/" + number + ".block"))))
+                    .isEqualTo(Block.parseFrom(blocks.get(number)));
+        }
+    }
+
+    @Test
+    void nothingIsPrunedThatCannotBeArchived() throws IOException {
+        commit(shop());
+        Path foreign = Files.createDirectories(folder.resolve("other/handmade")).resolve("1.block");
+        Files.write(foreign, channel.genesis().toByteArray());
+
+        assertThatThrownBy(() -> pruner().prune(2, Optional.of(folder.resolve("other")), Progress.NONE))
+                .hasMessageContaining("1.block is not a block of this chain");
+        assertThatThrownBy(() -> pruner().prune(2, Optional.of(foreign), Progress.NONE))
+                .hasMessageContaining("cannot be created");
+
+        assertThat(ledger.first()).isZero();
+        assertThat(foreign).hasBinaryContent(channel.genesis().toByteArray());
+    }
+
+    @Test
+    void theLastBlockAndALedgerThatRecoversFromARollbackAreNotPruned() throws IOException {
+        assertThatThrownBy(() -> pruner().prune(2, Optional.empty(), Progress.NONE))
+                .hasMessageContaining("is 1 and is never pruned");
+        assertThatThrownBy(() -> pruner().dryRun(-1, Progress.NONE)).isInstanceOf(IllegalArgumentException.class);
+
+        ledgers.preResetHeight(NAME).raise(10);
+        reopen();
+
+        assertThatThrownBy(this::pruneAll).hasMessageContaining("is being rebuilt");
+        assertThat(ledger.first()).isZero();
+    }
+
+    @Test
+    void aNewMemberOfACollectionLooksForTheCurrentValuesOfPrunedBlocks() throws IOException {
+        commit(shop().writePrivate("prices", "key", "overwritten"));
+        commit(shop().writePrivate("prices", "key", "current"));
+        commit(shop().writePrivate("prices", "other", "stored"));
+        pruneAll();
+
+        define("Org1MSP", "Org2MSP");
+
+        assertThat(ledger.privateData().orElseThrow().missing(null, 10))
+                .map(set -> set.id().block())
+                .containsExactly(4L, 3L);
+    }
+}

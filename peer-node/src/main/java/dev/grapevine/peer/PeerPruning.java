@@ -1,0 +1,125 @@
+package dev.grapevine.peer;
+
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.prune.PruneSummary;
+import dev.grapevine.ledger.prune.Pruner;
+import dev.grapevine.peer.config.RetentionSettings;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.PruneRequest;
+import dev.grapevine.proto.admin.PruneResult;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Prunes a peer's channels, at an administrator's request and by the configured retention. */
+final class PeerPruning {
+    /** How often the retention is applied. */
+    static final Duration PERIOD = Duration.ofMinutes(1);
+
+    private static final Logger log = LoggerFactory.getLogger(PeerPruning.class);
+
+    /** A channel is pruned once it exceeds its retention by this fraction, because each pruning flushes and compacts. */
+    private static final int SLACK = 10;
+
+    private final ServedChannels channels;
+    private final RetentionSettings retention;
+    private final Executor control;
+    private final AtomicBoolean running = new AtomicBoolean();
+
+    /** The last failure of each channel, so that it is logged once. */
+    private final Map<ChannelId, String> failures = new HashMap<>();
+
+    /** @param control runs tasks that may wait */
+    PeerPruning(ServedChannels channels, RetentionSettings retention, Executor control) {
+        this.channels = channels;
+        this.retention = retention;
+        this.control = control;
+    }
+
+    /** Carries out a request on the calling thread. */
+    PruneResult run(PruneRequest request, Progress progress) throws IOException {
+        RocksLedger ledger = channels.find(request.getChannel())
+                .orElseThrow(() ->
+                        new IllegalArgumentException("this node is not in channel '" + request.getChannel() + "'"))
+                .ledger();
+        long below = below(request, ledger.chain().height());
+        Optional<Path> archive = archive(request.getArchive());
+        Pruner pruner = ledger.pruner().orElseThrow();
+        PruneSummary summary =
+                request.getDryRun() ? pruner.dryRun(below, progress) : pruner.prune(below, archive, progress);
+        return PruneResult.newBuilder()
+                .setFirstBefore(summary.from())
+                .setFirstAfter(summary.first())
+                .setTransactions(summary.transactions())
+                .setBlockBytes(summary.blockBytes())
+                .setHistoryBytes(summary.historyBytes())
+                .setRemainingBytes(summary.remainingBytes())
+                .setArchive(
+                        archive.map(root -> root.resolve(request.getChannel()).toString())
+                                .orElse(""))
+                .build();
+    }
+
+    private static long below(PruneRequest request, long height) {
+        if (request.hasBelow()) {
+            return request.getBelow();
+        }
+        if (request.getKeep() < 1) {
+            throw new IllegalArgumentException("the request must keep at least one block");
+        }
+        return Math.max(0, height - request.getKeep());
+    }
+
+    /** A configured archive also takes the blocks that an administrator prunes, since it would otherwise have a gap. */
+    private Optional<Path> archive(String given) {
+        if (given.isEmpty()) {
+            return retention.archive();
+        }
+        if (!Path.of(given).isAbsolute()) {
+            throw new IllegalArgumentException("the archive '" + given + "' is not an absolute path on the peer");
+        }
+        return Optional.of(Path.of(given));
+    }
+
+    /** Starts to apply the retention to all channels, unless it is off or being applied. Does not block. */
+    void applyRetention() {
+        if (retention.blocks() > 0 && !running.getAndSet(true)) {
+            control.execute(() -> {
+                try {
+                    channels.all().forEach(this::applyRetention);
+                } finally {
+                    running.set(false);
+                }
+            });
+        }
+    }
+
+    private void applyRetention(ServedChannel channel) {
+        long below = channel.chain().height() - retention.blocks();
+        if (below - channel.chain().first() <= retention.blocks() / SLACK) {
+            return;
+        }
+        try {
+            channel.ledger().pruner().orElseThrow().prune(below, retention.archive(), Progress.NONE);
+            failures.remove(channel.id());
+        } catch (IllegalStateException notNow) {
+            log.debug("Pruning is postponed: channel={} reason={}", channel.id(), notNow.getMessage());
+        } catch (IOException | RuntimeException e) {
+            String reason = Printable.reason(e);
+            if (!channel.ledger().isClosed() && !reason.equals(failures.put(channel.id(), reason))) {
+                log.warn("Pruning failed and is retried every minute: channel={} reason={}", channel.id(), reason);
+            }
+        }
+    }
+}

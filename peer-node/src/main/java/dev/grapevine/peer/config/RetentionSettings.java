@@ -1,0 +1,28 @@
+package dev.grapevine.peer.config;
+
+import dev.grapevine.node.config.Settings;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The keys below {@code ledger.retention}.
+ *
+ * @param blocks the number of newest blocks that each channel keeps at least; 0 keeps all blocks
+ * @param archive the directory below which blocks are written before they are pruned
+ */
+public record RetentionSettings(int blocks, Optional<Path> archive) {
+    /** Keeps all blocks. */
+    public static final RetentionSettings OFF = new RetentionSettings(0, Optional.empty());
+
+    /** @throws IllegalArgumentException if the number of blocks is negative */
+    public RetentionSettings {
+        if (blocks < 0) {
+            throw new IllegalArgumentException("the number of blocks to keep is negative: " + blocks);
+        }
+    }
+
+    static RetentionSettings read(Settings settings) {
+        return new RetentionSettings(
+                settings.number("ledger.retention.blocks", 0, 0), settings.path("ledger.retention.archiveDir"));
+    }
+}
