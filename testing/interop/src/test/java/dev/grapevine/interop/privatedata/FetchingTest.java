@@ -152,7 +152,8 @@ class FetchingTest {
                 .hasSize(2);
         Figures.note(
                 "resident with sets of 20 MiB and a heap of 256 MiB", "%.0f MiB".formatted(node.residentMebibytes()));
-        assertThat(node.log().says("OutOfMemory")).isFalse();
+        assertThat(node.log().lines())
+                .noneMatch(line -> line.contains("OutOfMemory") || line.contains("Out of memory"));
     }
 
     @Test
