@@ -2,6 +2,7 @@ package dev.grapevine.chaincode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.chaincode.connection.ChaincodeDialer;
 import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.conversation.Protocol;
@@ -64,7 +65,7 @@ public final class TestHost implements AutoCloseable {
     }
 
     public ChaincodeServer server(ServerSettings settings, boolean tls) {
-        ChaincodeServer server = new ChaincodeServer(settings, "Org1MSP", tls, NETWORK, streams());
+        ChaincodeServer server = new ChaincodeServer(settings, "Org1MSP", tls, NETWORK, threads, streams());
         servers.add(server);
         return server;
     }
@@ -104,7 +105,9 @@ public final class TestHost implements AutoCloseable {
         builds.stop().orTimeout(1, TimeUnit.MINUTES).join();
         servers.forEach(ChaincodeServer::close);
         loop.close();
-        threads.shutdown();
+        // The directories of launches are removed in the background, and must be gone before the test's directory is.
+        assertThat(MoreExecutors.shutdownAndAwaitTermination(threads, Duration.ofMinutes(1)))
+                .isTrue();
         assertThat(bugs).isEmpty();
     }
 }

@@ -92,15 +92,14 @@ record RunnableBuild(PackageId id, KeptBuild kept, ExternalBuilder builder, Proc
 
         @Override
         public CompletableFuture<Void> stop(String reason) {
-            return CompletableFuture.runAsync(
-                    () -> {
-                        // The end of the stream may end run, whose children could then no longer be found.
-                        process.noteDescendants();
-                        registration.end(reason);
-                        process.terminate();
-                        Directories.discard(launch);
-                    },
-                    threads);
+            registration.withdraw(reason);
+            // A shim exits when its stream ends, so the signal comes first, or the chaincode's own handler would never
+            // run.
+            process.terminate();
+            registration.end(reason);
+            // The next launch has a directory of its own, and need not wait for the disk.
+            threads.execute(() -> Directories.discard(launch));
+            return CompletableFuture.completedFuture(null);
         }
     }
 }

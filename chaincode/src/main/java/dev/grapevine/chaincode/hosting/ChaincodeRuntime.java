@@ -55,6 +55,7 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
     private final InstalledPackages packages;
     private final ChaincodeServer server;
     private final BuildThreads builds;
+    private final Path scratch;
     private final BuilderLauncher builders;
     private final Launches launches;
     private final Installer installer;
@@ -68,12 +69,18 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
         ChaincodeHost.Threads threads = host.threads();
         StreamSettings streams = StreamSettings.of(Protocol.V3, host.meters());
         server = new ChaincodeServer(
-                settings.server(), host.self().mspId().name(), host.tls(), threads.network(), streams);
+                settings.server(),
+                host.self().mspId().name(),
+                host.tls(),
+                threads.network(),
+                threads.control(),
+                streams);
         builds = new BuildThreads(threads.control(), Comparators.max(LONGEST_BUILD, settings.installTimeout()));
         Path home = host.storage().toAbsolutePath().normalize().resolve("externalbuilder");
-        LauncherContext context = new LauncherContext(
-                server, builds, threads.control(), home.resolve("scratch"), System.getenv(), GRACE, host.meters());
-        Directories.discard(context.scratch());
+        scratch = home.resolve("scratch");
+        LauncherContext context =
+                new LauncherContext(server, builds, threads.control(), scratch, System.getenv(), GRACE, host.meters());
+        Directories.discard(scratch);
         ChaincodeDialer dialer = new ChaincodeDialer(threads.network(), streams);
         builders = new BuilderLauncher(settings.builders(), home.resolve("builds"), dialer, context);
         launches = new Launches(new LaunchContext(
@@ -161,6 +168,7 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
                 })
                 .join();
         builders.stopDaemons();
+        Directories.discard(scratch);
         server.close();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +15,7 @@ public final class Directories {
 
     private Directories() {}
 
-    /** Deletes a tree, if it exists, without following links. Go's module cache makes its directories read-only, which does not stop this. */
+    /** Deletes a tree, if it exists, without following links. Go's module cache makes its directories read-only, which does not stop this, and neither does another thread that deletes the tree. */
     public static void delete(Path tree) throws IOException {
         if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
             boolean unused = tree.toFile().setWritable(true);
@@ -22,6 +23,8 @@ public final class Directories {
                 for (Path entry : entries) {
                     delete(entry);
                 }
+            } catch (NoSuchFileException alreadyDeleted) {
+                return;
             }
         }
         Files.deleteIfExists(tree);

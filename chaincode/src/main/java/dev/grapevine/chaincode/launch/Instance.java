@@ -9,10 +9,11 @@ public interface Instance {
     CompletableFuture<ChaincodeStream> ready();
 
     /**
-     * Ends the stream, and then the chaincode if this peer has started it. Called once for every instance, even one that has failed.
+     * Ends the stream, and the chaincode if this peer has started it. Called once for every instance, even one that has failed, on a thread that
+     * may wait.
      *
      * @param reason why the stream ends
-     * @return completes within a bounded time, when everything has been cleaned up
+     * @return completes within a bounded time, when the chaincode is gone and another one can take its place
      */
     CompletableFuture<Void> stop(String reason);
 

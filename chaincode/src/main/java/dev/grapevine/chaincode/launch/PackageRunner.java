@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 final class PackageRunner {
     private static final Logger log = LoggerFactory.getLogger(PackageRunner.class);
 
-    /** Time for proposals that have just looked up the previous definition to begin their transactions. */
-    private static final Duration LINGER = Duration.ofSeconds(1);
+    /** Time for proposals that have just looked up the previous definition to begin their transactions. A later one launches the package again. */
+    private static final Duration LINGER = Duration.ofMillis(50);
 
     private static final String UNUSED = "no channel uses the package";
     private static final String STALLED = "the chaincode has not answered its last transaction within"

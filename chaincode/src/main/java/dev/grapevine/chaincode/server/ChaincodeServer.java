@@ -15,6 +15,8 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.hyperledger.fabric.protos.peer.ChaincodeSupportGrpc;
@@ -35,6 +37,9 @@ public final class ChaincodeServer implements AutoCloseable {
     /** A chaincode that a debugger has paused answers no pings, so dev mode has a Go peer's interval. */
     private static final long DEV_PING_SECONDS = TimeUnit.HOURS.toSeconds(2);
 
+    /** The transactions that have waited for a launch get the CPU before the next certificate is issued. */
+    private static final long AFTER_LAUNCH_MILLIS = 200;
+
     private static final long PONG_SECONDS = 20;
     private static final long HANDSHAKE_SECONDS = 30;
     private static final long CLOSE_SECONDS = 2;
@@ -47,6 +52,7 @@ public final class ChaincodeServer implements AutoCloseable {
     private final String mspId;
     private final boolean tls;
     private final NettyThreads network;
+    private final Executor afterLaunch;
     private final StreamSettings streams;
     private final Registry registry;
     private final AtomicLong lastLogged = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
@@ -54,9 +60,17 @@ public final class ChaincodeServer implements AutoCloseable {
     private @Nullable Open open;
     private boolean closed;
 
-    /** @throws IllegalArgumentException if dev mode is combined with TLS */
+    /**
+     * @param threads on which certificates are issued in advance
+     * @throws IllegalArgumentException if dev mode is combined with TLS
+     */
     public ChaincodeServer(
-            ServerSettings settings, String mspId, boolean tls, NettyThreads network, StreamSettings streams) {
+            ServerSettings settings,
+            String mspId,
+            boolean tls,
+            NettyThreads network,
+            Executor threads,
+            StreamSettings streams) {
         if (tls && settings.devMode()) {
             throw new IllegalArgumentException(ServerSettings.DEV_MODE_NEEDS_PLAIN_TEXT);
         }
@@ -64,6 +78,7 @@ public final class ChaincodeServer implements AutoCloseable {
         this.mspId = mspId;
         this.tls = tls;
         this.network = network;
+        this.afterLaunch = CompletableFuture.delayedExecutor(AFTER_LAUNCH_MILLIS, TimeUnit.MILLISECONDS, threads);
         this.streams = streams;
         this.registry = new Registry(tls, settings.devMode());
     }
@@ -71,8 +86,11 @@ public final class ChaincodeServer implements AutoCloseable {
     /** Lets the chaincode of a package register once. End the registration when the launch ends. */
     public synchronized Registration expect(PackageId id) throws IOException {
         Open server = opened();
-        return registry.expect(
+        Registration registration = registry.expect(
                 id, new PeerConnection(server.address(), mspId, server.ca().map(EphemeralCa::client)));
+        CompletableFuture<Void> unused =
+                registration.ready().thenRunAsync(() -> server.ca().ifPresent(EphemeralCa::prepare), afterLaunch);
+        return registration;
     }
 
     /** Opens the server if it is not open yet, and returns the address that chaincodes are told. */
@@ -113,7 +131,7 @@ public final class ChaincodeServer implements AutoCloseable {
                 .addService(service());
         Optional<EphemeralCa> ca = tls ? Optional.of(new EphemeralCa()) : Optional.empty();
         if (ca.isPresent()) {
-            builder.sslContext(ca.get().server(advertised.host()));
+            builder.sslContext(ca.get().server(advertised.host(), registry::expects));
         }
         Server server = builder.build();
         try {

@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
  * A peer offers these services to the launchers whose chaincodes dial it.
  *
  * @param threads gives each task a thread of its own
- * @param scratch a directory on the file system of the peer's data, which is emptied at every start
+ * @param scratch a directory on the file system of the peer's data, which is removed when the peer starts and when it stops
  * @param environment the peer's environment variables
  * @param grace how long a process has to exit after SIGTERM, and again after SIGKILL
  */

@@ -27,9 +27,14 @@ public final class Registration {
         ready.completeExceptionally(new LaunchException("chaincode registration failed", reason));
     }
 
+    /** Withdraws the permission if it has not been used. */
+    public void withdraw(String reason) {
+        ready.completeExceptionally(new LaunchException("", reason));
+    }
+
     /** Withdraws the permission, and ends the stream if there is one. */
     public void end(String reason) {
-        ready.completeExceptionally(new LaunchException("", reason));
+        withdraw(reason);
         CompletableFuture<Void> unused = ready.thenAccept(stream -> stream.end(reason));
     }
 }

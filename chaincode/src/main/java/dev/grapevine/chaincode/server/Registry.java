@@ -65,13 +65,17 @@ final class Registry {
             throw new EndorsementException("TLS is active but chaincode " + id + " didn't send certificate");
         }
         if (launch == null || !owns(launch, certificate)) {
-            boolean ofAnother = expected.values().stream().anyMatch(other -> owns(other, certificate));
             throw new EndorsementException("Chaincode " + id + " with given certificate hash "
                     + Hex.of(Sha256.of(certificate))
-                    + (ofAnother
+                    + (expects(certificate)
                             ? " belongs to a different chaincode"
                             : " not found in registry: a certificate serves one launch and one stream"));
         }
+    }
+
+    /** Whether a certificate, in DER, has been issued for a launch in progress. */
+    boolean expects(ByteString certificate) {
+        return expected.values().stream().anyMatch(launch -> owns(launch, certificate));
     }
 
     private static boolean owns(Registration launch, ByteString certificate) {

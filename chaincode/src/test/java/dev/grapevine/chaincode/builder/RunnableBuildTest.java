@@ -148,6 +148,26 @@ class RunnableBuildTest extends BuilderFixture {
     }
 
     @Test
+    void aChaincodeGetsSigtermWhileItsStreamIsStillOpen() throws IOException {
+        host.grace = Duration.ofMinutes(1);
+        Launches peer = installed(builders.running("""
+                trap 'echo yes >"$NOTES/signalled"' TERM
+                """ + HAND_OVER + "while :; do sleep 1; done"));
+        peer.keep(Set.of(shop));
+        try (TestShim chaincode = builders.register(1)) {
+            ChaincodeStream stream = peer.open(shop).join();
+
+            peer.keep(Set.of());
+
+            builders.note("signalled");
+            boolean open = stream.isOpen();
+            builders.alive().forEach(ProcessHandle::destroyForcibly);
+            assertThat(open).isTrue();
+            assertThat(chaincode.end()).contains("no channel uses the package");
+        }
+    }
+
+    @Test
     void anUnusedChaincodeIsKilledWithItsChildrenIfTheyIgnoreSigterm() throws IOException {
         host.grace = Duration.ofMillis(200);
         Launches peer = installed(builders.running("""

@@ -144,7 +144,7 @@ class HostedChaincodesTest {
             peer.close();
 
             assertThat(builders.alive()).isEmpty();
-            assertThat(storage.resolve("externalbuilder/scratch")).isEmptyDirectory();
+            assertThat(storage.resolve("externalbuilder/scratch")).doesNotExist();
             assertThat(chaincode.end()).contains("this peer is stopping");
             assertThat(slow.join().getMessage()).endsWith("this peer is stopping");
         }

@@ -120,6 +120,14 @@ class ChaincodeServerTest {
     }
 
     @Test
+    void credentialsThatWereIssuedInAdvanceServeOneLaunch() {
+        EphemeralCa ca = new EphemeralCa();
+        ca.prepare();
+
+        assertThat(ca.client().key()).isNotEqualTo(ca.client().key());
+    }
+
+    @Test
     void onlyTheCertificateOfThisLaunchRegistersAndRefusalsLeaveTheLaunchAlone() throws IOException {
         ChaincodeServer server = host.server(true);
         Registration earlier = server.expect(SHOP);

@@ -175,7 +175,7 @@ class PeerScriptTest {
                 .toList();
         left.forEach(ProcessHandle::destroyForcibly);
         assertThat(left).as(output()).isEmpty();
-        assertThat(builds.resolveSibling("scratch")).isEmptyDirectory();
+        assertThat(builds.resolveSibling("scratch")).doesNotExist();
         assertThat(folder.resolve("detected")).doesNotExist();
     }
 
