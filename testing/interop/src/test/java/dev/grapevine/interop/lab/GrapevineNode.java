@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,10 @@ public final class GrapevineNode extends LabPeer {
     }
 
     private void launch(List<String> program) {
-        ProcessBuilder builder = new ProcessBuilder(program)
+        // Linux may share the CPU between sessions first. Each Go peer has a session of its own, so fair timings need
+        // one here too.
+        ProcessBuilder builder = new ProcessBuilder(
+                        Stream.concat(Stream.of("setsid"), program.stream()).toList())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         logFile(network, name()).toFile()));
