@@ -1,13 +1,16 @@
 package dev.grapevine.ledger.document;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A key with its value as CouchDB stores it. A JSON object gives the document its fields; any other value is an attachment, which queries cannot
- * look into.
+ * look into. Fields are decoded when they are read, by one thread at a time.
  */
 public final class Document {
     /** The field that holds the key. */
@@ -18,30 +21,30 @@ public final class Document {
 
     private static final String VERSION = "~version";
     private static final String ATTACHMENTS = "_attachments";
+    private static final List<String> ADDED = List.of(ID, REVISION, VERSION, ATTACHMENTS);
     private static final Json NO_TEXT = new Json.Text("");
-    private static final Json NO_MEMBERS = new Json.Members(Map.of());
+    private static final Json.Members NO_MEMBERS = new Json.Members(Map.of());
 
+    private final ByteString key;
     private final ByteString value;
-    private final Json.Members fields;
+    private final Json.Members written;
+    private final boolean hasAttachment;
+    private final Json.Members fields = new Json.Members(new Fields());
 
     public Document(ByteString key, ByteString value) {
+        this.key = key;
         this.value = value;
         JsonReader reader = new JsonReader(beginsAsObject(value) ? value : ByteString.EMPTY, JsonReader.Kind.VALUE);
         Json.Members object = reader.object();
-        this.fields = object == null ? new Json.Members(new TreeMap<>(Json::compareCodePoints)) : object;
-        fields.byName().put(ID, new Json.Text(key.toStringUtf8()));
-        fields.byName().put(REVISION, NO_TEXT);
-        fields.byName().put(VERSION, NO_TEXT);
+        this.written = object == null ? NO_MEMBERS : object;
         // Go fills its map before it reports a number that is out of range, so such a document has both fields and an
         // attachment.
-        if (object == null || reader.hasOverflow()) {
-            fields.byName().put(ATTACHMENTS, NO_MEMBERS);
-        }
+        this.hasAttachment = object == null || reader.hasOverflow();
     }
 
     private static boolean beginsAsObject(ByteString value) {
         int start = 0;
-        while (start < value.size() && JsonReader.isSpace(value.byteAt(start))) {
+        while (start < value.size() && Outline.isSpace(value.byteAt(start))) {
             start++;
         }
         return start < value.size() && value.byteAt(start) == '{';
@@ -55,9 +58,8 @@ public final class Document {
         if (!beginsAsObject(value)) {
             return value;
         }
-        JsonReader reader = new JsonReader(value, JsonReader.Kind.VALUE);
-        Json.Members object = reader.object();
-        return object == null || reader.hasOverflow() ? value : ByteString.copyFromUtf8(JsonWriter.write(object));
+        Document document = new Document(ByteString.EMPTY, value);
+        return document.hasAttachment ? value : JsonWriter.bytes(document.written);
     }
 
     /** The fields that selectors and indexes see, CouchDB's and Fabric's own included. */
@@ -65,14 +67,56 @@ public final class Document {
         return fields;
     }
 
-    /** The value that a chaincode gets if a query returns these fields of the document: all of them, or a projection. */
-    public ByteString result(Json.Members returned) {
-        if (returned.get(ATTACHMENTS) != null) {
-            return value;
+    /** The value that a chaincode gets if a query returns the whole document. */
+    public ByteString result() {
+        return fields.get(ATTACHMENTS) != null ? value : JsonWriter.bytes(withoutAdded(written));
+    }
+
+    /** The value that a chaincode gets if a query returns a projection of the fields; empty if it has more than so many bytes. */
+    public Optional<ByteString> result(Json.Members projection, long maxBytes) {
+        return projection.get(ATTACHMENTS) != null
+                ? Optional.of(value)
+                : JsonWriter.bytes(withoutAdded(projection), maxBytes);
+    }
+
+    private static Json withoutAdded(Json.Members object) {
+        return new Json.Members(Maps.filterKeys(object.byName(), name -> !ADDED.contains(name)));
+    }
+
+    private @Nullable Json added(String name) {
+        return switch (name) {
+            case ID -> new Json.Text(key.toStringUtf8());
+            case REVISION, VERSION -> NO_TEXT;
+            case ATTACHMENTS -> hasAttachment ? NO_MEMBERS : null;
+            default -> null;
+        };
+    }
+
+    private final class Fields extends ObjectView {
+        @Override
+        @Nullable
+        Json member(String name) {
+            Json added = added(name);
+            return added == null ? written.get(name) : added;
         }
-        Map<String, Json> own = new TreeMap<>(Json::compareCodePoints);
-        own.putAll(returned.byName());
-        List.of(ID, REVISION, VERSION).forEach(own::remove);
-        return ByteString.copyFromUtf8(JsonWriter.write(new Json.Members(own)));
+
+        @Override
+        Iterator<Entry<String, Json>> members() {
+            return merged().entrySet().iterator();
+        }
+
+        @Override
+        public int size() {
+            return merged().size();
+        }
+
+        private Map<String, Json> merged() {
+            Json.Members all = written;
+            for (String name : ADDED) {
+                Json added = added(name);
+                all = added == null ? all : Overlay.with(all, name, added);
+            }
+            return all.byName();
+        }
     }
 }

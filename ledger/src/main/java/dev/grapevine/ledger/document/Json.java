@@ -53,40 +53,43 @@ public sealed interface Json {
 
         /** The end of an array or object. */
         void close(Json container);
+
+        /** Whether the rest of the value is not wanted. */
+        default boolean isFull() {
+            return false;
+        }
     }
 
     /** Visits this value and everything in it, without recursion. */
     default void walk(Visitor visitor) {
-        record Open(Json container, Iterator<String> names, Iterator<Json> values) {}
+        // The rest of an array has values, and the rest of an object has entries.
+        record Open(Json container, Iterator<?> rest) {}
         Deque<Open> open = new ArrayDeque<>();
         Json next = this;
         while (true) {
             if (next instanceof Array array) {
                 if (visitor.open(array)) {
-                    open.push(new Open(
-                            array,
-                            List.<String>of().iterator(),
-                            array.elements().iterator()));
+                    open.push(new Open(array, array.elements().iterator()));
                 }
             } else if (next instanceof Members members) {
                 if (visitor.open(members)) {
-                    Map<String, Json> byName = members.byName();
-                    open.push(new Open(
-                            members, byName.keySet().iterator(), byName.values().iterator()));
+                    open.push(new Open(members, members.byName().entrySet().iterator()));
                 }
             } else {
                 visitor.scalar(next);
             }
-            while (!open.isEmpty() && !open.element().values().hasNext()) {
+            while (!open.isEmpty() && !open.element().rest().hasNext()) {
                 visitor.close(open.pop().container());
             }
-            if (open.isEmpty()) {
+            if (open.isEmpty() || visitor.isFull()) {
                 return;
             }
-            if (open.element().names().hasNext()) {
-                visitor.name(open.element().names().next());
+            Object part = open.element().rest().next();
+            if (part instanceof Map.Entry<?, ?> member) {
+                visitor.name((String) member.getKey());
+                part = member.getValue();
             }
-            next = open.element().values().next();
+            next = (Json) part;
         }
     }
 

@@ -1,25 +1,46 @@
 package dev.grapevine.ledger.document;
 
+import com.google.protobuf.ByteString;
+import java.math.BigInteger;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Writes JSON as Go's library does: without white space, and with the characters escaped that are special in HTML. */
 public final class JsonWriter implements Json.Visitor {
+    /** Long texts are encoded in pieces of about this many characters, so that they are never held twice. */
+    private static final int PIECE = 1 << 13;
+
     private final StringBuilder text = new StringBuilder();
+    private final long maxBytes;
+    private ByteString pieces = ByteString.EMPTY;
     private boolean needsComma;
 
-    private JsonWriter() {}
+    private JsonWriter(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
     public static String write(Json value) {
-        JsonWriter writer = new JsonWriter();
+        return bytes(value).toStringUtf8();
+    }
+
+    static ByteString bytes(Json value) {
+        return bytes(value, Long.MAX_VALUE).orElseThrow();
+    }
+
+    /** Returns empty, and stops early, if the text has more than so many bytes. */
+    static Optional<ByteString> bytes(Json value, long maxBytes) {
+        JsonWriter writer = new JsonWriter(maxBytes);
         value.walk(writer);
-        return writer.text.toString();
+        writer.endPiece();
+        return writer.isFull() ? Optional.empty() : Optional.of(writer.pieces);
     }
 
     /** A string as it stands between its quotes. */
     public static String escape(String string) {
-        JsonWriter writer = new JsonWriter();
+        JsonWriter writer = new JsonWriter(Long.MAX_VALUE);
         writer.append(string);
-        return writer.text.toString();
+        writer.endPiece();
+        return writer.pieces.toStringUtf8();
     }
 
     @Override
@@ -30,7 +51,8 @@ public final class JsonWriter implements Json.Visitor {
             append(string.value());
             text.append('"');
         } else if (value instanceof Json.Whole whole) {
-            text.append(whole.value());
+            BigInteger number = whole.value();
+            text.append(number.bitLength() < Long.SIZE ? Long.toString(number.longValue()) : number.toString());
         } else if (value instanceof Json.Real real) {
             text.append(Numbers.text(real.value()));
         } else {
@@ -59,7 +81,20 @@ public final class JsonWriter implements Json.Visitor {
         needsComma = true;
     }
 
+    @Override
+    public boolean isFull() {
+        return pieces.size() > maxBytes;
+    }
+
+    private void endPiece() {
+        pieces = pieces.concat(ByteString.copyFromUtf8(text.toString()));
+        text.setLength(0);
+    }
+
     private void separate(boolean commaAfterwards) {
+        if (text.length() >= PIECE) {
+            endPiece();
+        }
         if (needsComma) {
             text.append(',');
         }
@@ -67,6 +102,17 @@ public final class JsonWriter implements Json.Visitor {
     }
 
     private void append(String string) {
+        int start = 0;
+        while (string.length() - start > PIECE) {
+            int end = string.offsetByCodePoints(start, PIECE / 2);
+            appendEscaped(string.substring(start, end));
+            endPiece();
+            start = end;
+        }
+        appendEscaped(string.substring(start));
+    }
+
+    private void appendEscaped(String string) {
         int plain = 0;
         for (int index = 0; index < string.length(); index++) {
             char next = string.charAt(index);

@@ -2,10 +2,14 @@ package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Reads a JSON object exactly as strictly as Go's library reads one into a map: on a peer with CouchDB, what is an object for it
@@ -33,10 +37,27 @@ public final class JsonObject {
      * @return empty if the text is no JSON or no object; {@code null} counts as an object without members
      */
     public static Optional<Map<String, ByteString>> read(ByteString text) {
+        Map<String, ByteString> members = new LinkedHashMap<>();
+        return visit(text, members::put) ? Optional.of(members) : Optional.empty();
+    }
+
+    /** The first name of an object's members that passes a test. Unlike {@link #read}, this needs no memory for the other members. */
+    public static Optional<String> findName(ByteString text, Predicate<String> test) {
+        List<String> found = new ArrayList<>(1);
+        boolean isObject = visit(text, (name, value) -> {
+            if (found.isEmpty() && test.test(name)) {
+                found.add(name);
+            }
+        });
+        return isObject ? found.stream().findFirst() : Optional.empty();
+    }
+
+    /** Returns whether the text was an object, which is known only after its last member. */
+    private static boolean visit(ByteString text, BiConsumer<String, ByteString> members) {
         try {
-            return new JsonObject(text).read();
+            return new JsonObject(text).readAll(members);
         } catch (NoJsonException e) {
-            return Optional.empty();
+            return false;
         }
     }
 
@@ -49,8 +70,7 @@ public final class JsonObject {
         }
     }
 
-    private Optional<Map<String, ByteString>> read() throws NoJsonException {
-        Map<String, ByteString> members = new LinkedHashMap<>();
+    private boolean readAll(BiConsumer<String, ByteString> members) throws NoJsonException {
         skipSpace();
         int start = position;
         boolean object = peek() == '{';
@@ -65,10 +85,10 @@ public final class JsonObject {
         if (position != text.size()) {
             throw new NoJsonException();
         }
-        return object || isNull ? Optional.of(members) : Optional.empty();
+        return object || isNull;
     }
 
-    private void readMembers(Map<String, ByteString> members) throws NoJsonException {
+    private void readMembers(BiConsumer<String, ByteString> members) throws NoJsonException {
         skipSpace();
         if (peek() == '}') {
             position++;
@@ -79,7 +99,7 @@ public final class JsonObject {
             String name = name();
             int start = position;
             skipValue();
-            members.put(name, text.substring(start, position));
+            members.accept(name, text.substring(start, position));
             skipSpace();
             separator = next();
         } while (separator == ',');

@@ -8,6 +8,7 @@ import dev.grapevine.ledger.statedb.StateParticipant;
 import dev.grapevine.ledger.statedb.StateWrite;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -79,11 +80,21 @@ final class MaintainedIndexes implements StateParticipant {
             throws RocksDBException {
         // The order of the keys does not depend on the values, which then need not be parsed.
         boolean keysOnly = indexes.stream().allMatch(index -> index.definition().isPrimary());
-        Document old = document(before, keysOnly);
+        // The old document is released before the new one is parsed.
+        List<Optional<ByteString>> old = entries(indexes, after.key(), document(before, keysOnly));
         Document current = document(after, keysOnly);
-        for (StoredIndex index : indexes) {
-            index.update(write, after.key(), old, current);
+        for (int index = 0; index < indexes.size(); index++) {
+            indexes.get(index).update(write, after.key(), old.get(index).orElse(null), current);
         }
+    }
+
+    /** An old entry is deleted whether or not the filter admitted it, so no private value depends on a filter giving the same answer twice. */
+    private static List<Optional<ByteString>> entries(
+            List<StoredIndex> indexes, ByteString key, @Nullable Document document) {
+        return indexes.stream()
+                .map(index -> Optional.ofNullable(
+                        document == null ? null : index.definition().entry(key, document)))
+                .toList();
     }
 
     private static @Nullable Document document(StateWrite.@Nullable Value value, boolean keysOnly) {

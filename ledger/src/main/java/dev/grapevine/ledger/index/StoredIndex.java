@@ -39,12 +39,9 @@ record StoredIndex(ByteString id, Space space, IndexDefinition definition) {
         return entry.substring(entry.size() - Ints.fromByteArray(row));
     }
 
-    /** Replaces the entry of a key; a document is null where the key does not exist. */
-    void update(StateWrite write, ByteString key, @Nullable Document before, @Nullable Document after)
+    /** Replaces the old entry of a key, if it had one. The document is null if the key is deleted. */
+    void update(StateWrite write, ByteString key, @Nullable ByteString old, @Nullable Document after)
             throws RocksDBException {
-        // The old entry goes whether or not the filter admitted it, so no private value depends on a filter giving the
-        // same answer twice.
-        ByteString old = before == null ? null : definition.entry(key, before);
         ByteString entry = after == null || !definition.admits(after) ? null : definition.entry(key, after);
         if (old != null && !old.equals(entry)) {
             write.batch().delete(write.open().of(table()), id.concat(old).toByteArray());

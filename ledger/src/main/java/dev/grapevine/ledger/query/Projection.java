@@ -1,14 +1,20 @@
 package dev.grapevine.ledger.query;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.document.Json;
+import dev.grapevine.ledger.document.Overlay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The {@code fields} of a query: the paths that its results keep. */
 record Projection(List<FieldPath> paths) {
     private static final int MAX_FIELDS = 1_000;
+
+    /** Escapes can make the normal form this many times as long as the value. Only paths such as {@code a.0} and {@code a.00} add more. */
+    private static final long MAX_GROWTH = 6;
+
     private static final Json.Members EMPTY = new Json.Members(Map.of());
 
     static Projection parse(Json.Array fields, Effort effort) {
@@ -27,10 +33,14 @@ record Projection(List<FieldPath> paths) {
         return new Projection(paths);
     }
 
-    /** CouchDB projects on the shard and again on the coordinator, which shows where {@link #with} moves an element. */
-    Json.Members of(Json.Members document) {
+    /** The result for a document of so many bytes. */
+    ByteString of(Document document, int size) {
         Effort effort = Effort.timed();
-        return once(once(document, effort), effort);
+        // CouchDB projects on the shard and again on the coordinator, which shows where an element is moved.
+        Json.Members fields = once(once(document.fields(), effort), effort);
+        return document.result(fields, MAX_GROWTH * size + (1 << 20))
+                .orElseThrow(() -> new QueryException("the fields of the query repeat parts of a document so often"
+                        + " that the result exceeds " + MAX_GROWTH + " times its size by more than 1 MiB"));
     }
 
     private Json.Members once(Json.Members document, Effort effort) {
@@ -52,10 +62,8 @@ record Projection(List<FieldPath> paths) {
         List<String> rest = path.subList(1, path.size());
         if (container instanceof Json.Members members) {
             effort.compare(members.byName().size());
-            Map<String, Json> copy = new TreeMap<>(Json::compareCodePoints);
-            copy.putAll(members.byName());
-            copy.put(path.get(0), with(copy.getOrDefault(path.get(0), EMPTY), rest, value, effort));
-            return new Json.Members(copy);
+            Json before = members.byName().getOrDefault(path.get(0), EMPTY);
+            return Overlay.with(members, path.get(0), with(before, rest, value, effort));
         }
         int position = FieldPath.position(path.get(0));
         if (container instanceof Json.Array array
@@ -63,9 +71,7 @@ record Projection(List<FieldPath> paths) {
                 && position < array.elements().size()) {
             effort.compare(array.elements().size());
             // CouchDB reads positions from 0 and writes them from 1.
-            List<Json> copy = new ArrayList<>(array.elements());
-            copy.set(position - 1, with(copy.get(position), rest, value, effort));
-            return new Json.Array(copy);
+            return Overlay.with(array, position - 1, with(array.elements().get(position), rest, value, effort));
         }
         throw QueryException.serverError("function_clause");
     }

@@ -161,7 +161,9 @@ public final class QueryCursor implements AutoCloseable {
     /** The value in normal form, or its projection. */
     public ByteString value() {
         Document document = Objects.requireNonNull(current).document();
-        return document.result(query.projection == null ? document.fields() : query.projection.of(document.fields()));
+        return query.projection == null
+                ? document.result()
+                : query.projection.of(document, current.entry().value().size());
     }
 
     /**

@@ -1,7 +1,9 @@
 package dev.grapevine.ledger.query;
 
 import com.google.protobuf.ByteString;
+import com.ibm.icu.text.CollationElementIterator;
 import com.ibm.icu.text.RawCollationKey;
+import com.ibm.icu.text.RuleBasedCollator;
 import dev.grapevine.ledger.document.Json;
 import dev.grapevine.ledger.document.Numbers;
 import java.util.List;
@@ -9,8 +11,15 @@ import java.util.List;
 /**
  * Encodes values so that their bytes sort as {@link Collation} sorts the values. No encoding is a prefix of another. Index entries are stored in
  * this form, so a change here needs a new {@link #version}.
+ *
+ * <p>An encoding can be many times as long as its value, so it is cut off after {@link #MAX_BYTES}. Values that agree that far count as equal.
  */
 final class SortKey implements Json.Visitor {
+    static final int MAX_BYTES = 1 << 16;
+
+    /** The key of a string of this length is small enough to be computed in full. */
+    private static final int SHORT_TEXT = 1 << 12;
+
     /** Ends an array or an object, and sorts before the tag of any further element. */
     private static final int END = 1;
 
@@ -26,19 +35,23 @@ final class SortKey implements Json.Visitor {
 
     /** Identifies this encoding together with the collation that ICU implements. */
     static String version() {
-        return "1/" + Collation.collator().getVersion();
+        return "2/" + Collation.collator().getVersion();
     }
 
     static ByteString of(Json value) {
         SortKey key = new SortKey();
         value.walk(key);
-        return key.bytes.toByteString();
+        return key.bytes.toByteString().substring(0, Math.min(key.bytes.size(), MAX_BYTES));
     }
 
-    /** The bytes with which the keys of all arrays begin that begin with these elements. */
+    /** The bytes with which the keys of all arrays begin that begin with these elements. The byte that follows them in a key is never 0xff. */
     static ByteString prefix(List<Json> elements) {
         ByteString whole = of(new Json.Array(elements));
-        return whole.substring(0, whole.size() - 1);
+        int end = whole.size() - 1;
+        while (whole.byteAt(end) == (byte) 0xff) {
+            end--;
+        }
+        return whole.substring(0, end);
     }
 
     @Override
@@ -46,13 +59,30 @@ final class SortKey implements Json.Visitor {
         bytes.write(FIRST_TAG + Collation.rank(value));
         if (value instanceof Json.Text text) {
             // ICU's sort key ends with its only zero byte.
-            RawCollationKey key = Collation.collator().getRawCollationKey(text.value(), null);
+            RawCollationKey key = Collation.collator().getRawCollationKey(significantPart(text.value()), null);
             bytes.write(key.bytes, 0, key.size);
         } else if (value instanceof Json.Whole whole) {
             number(whole, whole.value().doubleValue());
         } else if (value instanceof Json.Real real) {
             number(real, real.value());
         }
+    }
+
+    /** The start of a text that decides the first {@link #MAX_BYTES} of its key. A key begins with a byte or more for each primary weight. */
+    private static String significantPart(String text) {
+        if (text.length() <= SHORT_TEXT) {
+            return text;
+        }
+        CollationElementIterator elements =
+                ((RuleBasedCollator) Collation.collator()).getCollationElementIterator(text);
+        for (int weights = 0; weights < 2 * MAX_BYTES; ) {
+            int element = elements.next();
+            if (element == CollationElementIterator.NULLORDER) {
+                return text;
+            }
+            weights += CollationElementIterator.primaryOrder(element) == 0 ? 0 : 1;
+        }
+        return text.substring(0, elements.getOffset());
     }
 
     private void number(Json exact, double nearest) {
@@ -81,5 +111,10 @@ final class SortKey implements Json.Visitor {
     @Override
     public void close(Json container) {
         bytes.write(END);
+    }
+
+    @Override
+    public boolean isFull() {
+        return bytes.size() >= MAX_BYTES;
     }
 }

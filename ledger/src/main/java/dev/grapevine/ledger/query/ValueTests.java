@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.query;
 
+import com.google.common.collect.Iterables;
 import dev.grapevine.ledger.document.Json;
 import dev.grapevine.ledger.document.JsonWriter;
 import java.math.BigInteger;
@@ -52,11 +53,11 @@ final class ValueTests {
     /** The test of {@code $elemMatch}, {@code $allMatch} or {@code $keyMapMatch}. */
     static BiPredicate<Json, Effort> inner(Operator operator, Selector inner) {
         return (value, effort) -> {
-            List<Json> parts = operator == Operator.KEY_MAP_MATCH ? names(value) : elements(value);
+            Iterable<Json> parts = operator == Operator.KEY_MAP_MATCH ? names(value) : elements(value);
             try {
                 return operator == Operator.ALL_MATCH
-                        ? !parts.isEmpty() && parts.stream().allMatch(part -> inner.matches(part, effort))
-                        : parts.stream().anyMatch(part -> inner.matches(part, effort));
+                        ? !Iterables.isEmpty(parts) && Iterables.all(parts, part -> inner.matches(part, effort))
+                        : Iterables.any(parts, part -> inner.matches(part, effort));
             } catch (QueryException e) {
                 if (e.isOfCouchDb()) {
                     // CouchDB catches every error here.
@@ -76,9 +77,9 @@ final class ValueTests {
         return values.stream().peek(value -> effort.compare(1));
     }
 
-    private static List<Json> names(Json value) {
+    private static Iterable<Json> names(Json value) {
         return value instanceof Json.Members members
-                ? members.byName().keySet().stream().<Json>map(Json.Text::new).toList()
+                ? Iterables.transform(members.byName().keySet(), Json.Text::new)
                 : List.of();
     }
 

@@ -36,10 +36,7 @@ public final class CouchDbRules {
 
     /** Fabric's error for a value that CouchDB cannot store; empty if the value is allowed. */
     public static Optional<String> valueRefusal(ByteString value) {
-        return JsonObject.read(value)
-                .flatMap(object -> object.keySet().stream()
-                        .filter(CouchDbRules::isReserved)
-                        .findFirst())
+        return JsonObject.findName(value, CouchDbRules::isReserved)
                 .map(name -> "field [" + name + "] is not valid for the CouchDB state database");
     }
 

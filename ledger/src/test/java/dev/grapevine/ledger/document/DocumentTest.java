@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.form.JsonObject;
+import dev.grapevine.ledger.query.MemoryDocuments;
+import dev.grapevine.ledger.query.RandomQueries;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +65,38 @@ class DocumentTest {
 
         assertThat(normal("{\"v\": " + deepest + "}")).isEqualTo("{\"v\":" + deepest + "}");
         assertThat(normal("{\"v\": [" + deepest + "]}")).startsWith("{\"v\": [");
+    }
+
+    @Test
+    void aDocumentHasTheMembersOfItsFullyDecodedTree() throws Exception {
+        RandomQueries values = new RandomQueries(1);
+        Random random = new Random(1);
+        List<String> letters =
+                List.of("a", "\\u0061", "b", "\u00e9", "\uFB00", "\\ud83d\\ude00", "\uD83D\uDE00", "\\n", ",");
+        for (int round = 0; round < 500; round++) {
+            ByteString text =
+                    MemoryDocuments.json(Stream.generate(() -> random.ints(random.nextInt(4), 0, letters.size())
+                                    .mapToObj(letters::get)
+                                    .collect(Collectors.joining(
+                                            "", "'", "':[" + random.nextInt(100) + "," + values.value() + "]")))
+                            .limit(random.nextInt(80))
+                            .filter(member -> !member.contains("9007") && !member.contains("1.0"))
+                            .collect(Collectors.joining(",", "{", "}")));
+            Json.Members tree = (Json.Members) new JsonReader(text, JsonReader.Kind.QUERY).whole();
+            Json.Members fields = new Document(ByteString.EMPTY, text).fields();
+
+            tree.byName().forEach((name, value) -> assertThat(fields.get(name)).isEqualTo(value));
+            assertThat(fields.get("ac")).isNull();
+            assertThat(fields.byName()).hasSize(tree.byName().size() + 3);
+            assertThat(Document.normalForm(text).toStringUtf8()).isEqualTo(JsonWriter.write(tree));
+        }
+    }
+
+    @Test
+    void aLongStringKeepsItsSurrogatePairs() {
+        String string = "a" + "\uD83D\uDE00".repeat(20_000);
+
+        assertThat(normal("{\"v\": \"" + string + "<\"}")).isEqualTo("{\"v\":\"" + string + "\\u003c\"}");
     }
 
     @Test

@@ -83,21 +83,51 @@ class QueryTest {
 
     @Test
     void aScanInThePlaceOfAnIndexTakesSeveralPassesWhenItsMemoryIsFull() {
-        String padding = "x".repeat(1 << 20);
-        Documents large = documents(IntStream.range(0, 10)
-                .mapToObj(number -> "{'v':'" + (9 - number) + padding + "'}")
+        String padding = "x".repeat(SortKey.MAX_BYTES);
+        Documents large = documents(IntStream.range(0, 150)
+                .mapToObj(number -> "{'v':'" + (999 - number) + padding + "'}")
                 .toArray(String[]::new));
         Query query = Query.parse(json("{'selector':{},'sort':[{'v':'desc'}],'fields':[]}"), "");
 
         try (QueryCursor cursor = new QueryCursor(query, large, 1_000, 0)) {
-            for (int number = 0; number < 10; number++) {
+            for (int number = 0; number < 150; number++) {
                 assertThat(cursor.next()).isTrue();
                 assertThat(cursor.key().toStringUtf8()).isEqualTo("k" + number);
                 assertThat(cursor.heldBytes()).isLessThan(8 << 20);
             }
             assertThat(cursor.next()).isFalse();
-            assertThat(cursor.execution().documentsRead()).isEqualTo(20);
+            assertThat(cursor.execution().documentsRead()).isEqualTo(300);
         }
+    }
+
+    @Test
+    void valuesWhoseSortKeysAreCutOffAreFoundAndTiedByTheirKeys() {
+        String letters = "x".repeat(3 * SortKey.MAX_BYTES);
+        String ignorable = "\u200d".repeat(3 * SortKey.MAX_BYTES);
+        Documents texts = documents(
+                "{'v':'" + letters + "b'}", "{'v':'" + letters + "a'}", "{'v':'" + ignorable + "y'}", "{'v':'z'}");
+
+        assertThat(keys(texts, "{'selector':{},'sort':['v']}")).containsExactly("k0", "k1", "k2", "k3");
+        assertThat(keys(texts, "{'selector':{'v':'" + letters + "a'}}")).containsExactly("k1");
+        assertThat(keys(texts, "{'selector':{'v':{'$gt':'" + letters + "a','$lte':'y'}}}"))
+                .containsExactly("k0", "k2");
+        // The key of a negative number ends with bytes of 0xff, and the nulls move the cut across them.
+        for (int nulls = 0; nulls < 9; nulls++) {
+            String numbers = "[" + "null,".repeat(nulls) + "-1,".repeat(SortKey.MAX_BYTES / 8) + "0]";
+            assertThat(keys(documents("{'v':" + numbers + "}"), "{'selector':{'v':" + numbers + "}}"))
+                    .containsExactly("k0");
+        }
+    }
+
+    @Test
+    void aProjectionThatRepeatsALargeValueIsRefused() {
+        Documents large = documents("{'w':['" + "x".repeat(100_000) + "']}");
+        String fields = IntStream.range(1, 100)
+                .mapToObj(zeros -> "'w." + "0".repeat(zeros) + "'")
+                .collect(Collectors.joining(","));
+
+        assertThatThrownBy(() -> MemoryDocuments.pages(large, "{'selector':{},'fields':[" + fields + "]}", 10))
+                .hasMessageContaining("repeat parts of a document");
     }
 
     @Test

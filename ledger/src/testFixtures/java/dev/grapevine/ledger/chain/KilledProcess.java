@@ -25,7 +25,7 @@ public record KilledProcess(Class<?> main, Path libraries) {
 
     /** Starts the process and kills it after so many acknowledgements. */
     public Life live(int acknowledgements, String... arguments) throws IOException, InterruptedException {
-        Process process = start(arguments);
+        Process process = builder(128, arguments).start();
         try (BufferedReader words = process.inputReader()) {
             long opened = height(words.readLine(), "open ");
             long last = opened;
@@ -43,13 +43,22 @@ public record KilledProcess(Class<?> main, Path libraries) {
         }
     }
 
-    private Process start(String... arguments) throws IOException {
+    /** Runs the process to its end with a heap of this size, and returns its exit code. That is 3 if the heap was too small. */
+    public int finish(int heapMebibytes, String... arguments) throws IOException, InterruptedException {
+        return builder(heapMebibytes, arguments)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+    }
+
+    private ProcessBuilder builder(int heapMebibytes, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xshare:auto",
-                "-Xmx128m",
+                "-Xmx" + heapMebibytes + "m",
+                "-XX:+ExitOnOutOfMemoryError",
                 // Without a race of signature providers it is ready sooner.
                 "-Dgrapevine.signatures=bouncycastle",
                 "-Djava.library.path=" + libraries,
@@ -59,7 +68,7 @@ public record KilledProcess(Class<?> main, Path libraries) {
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
-        return builder.start();
+        return builder;
     }
 
     private static long height(String line, String word) {
