@@ -61,7 +61,7 @@ public final class ChannelIndexes implements AutoCloseable {
         this.builds = builds;
         this.building = meters.gauge("ledger_indexes_building", "channel", channel.name());
         this.catalog = new IndexCatalog(state.chain().use(IndexNotes::declarations), this::build);
-        MaintainedIndexes maintained = new MaintainedIndexes(state);
+        MaintainedIndexes maintained = new MaintainedIndexes(state, this::resume);
         this.builder = new IndexBuilder(channel, state, catalog, maintained);
         this.reads = database == StateDatabase.COUCHDB ? new CachedReads(channel, state, settings.cache()) : null;
         state.register(maintained);
@@ -104,7 +104,10 @@ public final class ChannelIndexes implements AutoCloseable {
         } catch (RuntimeException e) {
             if (!closed && !failing) {
                 failing = true;
-                LOG.warn("Index build failed; the next query that needs the index resumes it: channel={}", channel, e);
+                LOG.warn(
+                        "Index build failed; it resumes when the disk works again, or with the next query that needs the index: channel={}",
+                        channel,
+                        e);
             }
         }
     }

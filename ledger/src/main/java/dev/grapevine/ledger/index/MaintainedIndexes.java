@@ -16,11 +16,14 @@ import org.rocksdb.RocksDBException;
 /** The indexes that follow every write of the state. An index is one of them from before its build until it is dropped. */
 final class MaintainedIndexes implements StateParticipant {
     private final RocksStateStore state;
+    private final Runnable resumeBuilds;
     /** Changed under the commit lock. */
     private volatile Map<Space, List<StoredIndex>> bySpace = Map.of();
 
-    MaintainedIndexes(RocksStateStore state) {
+    /** @param resumeBuilds is run after a reopening of the database, which ends all builds */
+    MaintainedIndexes(RocksStateStore state, Runnable resumeBuilds) {
         this.state = state;
+        this.resumeBuilds = resumeBuilds;
         load();
     }
 
@@ -31,6 +34,7 @@ final class MaintainedIndexes implements StateParticipant {
     @Override
     public void reopened() {
         load();
+        resumeBuilds.run();
     }
 
     List<StoredIndex> all() {

@@ -5,6 +5,7 @@ import static dev.grapevine.ledger.query.MemoryDocuments.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.chain.TestChain;
@@ -37,7 +38,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.Metadata;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** A ledger on disk that behaves as with CouchDB, and has the chaincode {@code shop}. Its indexes are built in the background, as in a peer. */
 final class DocumentLedger implements AutoCloseable {
@@ -64,9 +68,9 @@ final class DocumentLedger implements AutoCloseable {
         await(() -> ledger.validatedHeight() == ledger.height());
         if (ledger.height() == 1) {
             ByteString policy = HandmadeChannel.MAJORITY.toByteString();
-            commit(
+            append(block(
                     DefinitionChanges.LIFECYCLE,
-                    DefinitionChanges.define("shop", 1, policy, CollectionConfigPackage.getDefaultInstance()));
+                    DefinitionChanges.define("shop", 1, policy, CollectionConfigPackage.getDefaultInstance())));
         }
     }
 
@@ -79,17 +83,35 @@ final class DocumentLedger implements AutoCloseable {
     }
 
     void commit(ChaincodeChanges changes) {
-        commit("shop", changes);
+        append(block("shop", changes));
     }
 
-    private void commit(String chaincode, ChaincodeChanges changes) {
+    /** Commits a block from a peer that has this validation code and a different commit hash. */
+    void commit(ChaincodeChanges changes, TxValidationCode claimed) {
+        Block.Builder block = block("shop", changes).block().toBuilder();
+        block.getMetadataBuilder()
+                .addMetadata(ByteString.EMPTY)
+                .addMetadata(ByteString.copyFrom(new byte[] {(byte) claimed.getNumber()}))
+                .addMetadata(ByteString.EMPTY)
+                .addMetadata(Metadata.newBuilder()
+                        .setValue(Sha256.of(ByteString.EMPTY))
+                        .build()
+                        .toByteString());
+        append(chain.verified(ledger.height(), block.build().toByteString()));
+    }
+
+    private VerifiedBlock block(String chaincode, ChaincodeChanges changes) {
         ByteString nonce = Sha256.of(ByteString.copyFromUtf8("block " + ledger.height()));
         ByteString transaction = new TransactionDraft(
                         NAME, chaincode, HandmadeChannel.CLIENT, nonce, ChaincodeChanges.together(changes))
                 .endorsedBy(List.of(HandmadeChannel.PEER1, HandmadeChannel.PEER2))
                 .toByteString();
+        return chain.of(ledger.height(), ledger.lastHash(), transaction);
+    }
+
+    private void append(VerifiedBlock block) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        ledger.append(chain.of(ledger.height(), ledger.lastHash(), transaction), failure -> {
+        ledger.append(block, failure -> {
             if (failure == null) {
                 done.complete(true);
             } else {

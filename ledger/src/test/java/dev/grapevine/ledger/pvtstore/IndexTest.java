@@ -213,7 +213,7 @@ class IndexTest {
     }
 
     @Test
-    void aBuildThatAReopeningInterruptsIsResumedByTheNextQuery() {
+    void aBuildThatAReopeningInterruptsResumesWithoutAQuery() {
         ChaincodeChanges many = basic();
         IntStream.range(0, 1_500).forEach(number -> many.write("k" + number, value(number)));
         peer.channel.commit(peer.channel.propose(many));
@@ -222,14 +222,22 @@ class IndexTest {
         peer.buildFor(4);
 
         peer.channel.store.reopen(peer.channel.chain::reopen);
+        peer.build();
 
         assertThat(execute(PUBLIC, SORTED))
                 .extracting(QueryExecution::access, QueryExecution::results)
-                .containsExactly(Access.SORTED_SCAN, 1_500L);
-        peer.build();
-        assertThat(execute(PUBLIC, SORTED))
-                .extracting(QueryExecution::access, QueryExecution::results)
                 .containsExactly(Access.INDEX, 1_500L);
+    }
+
+    @Test
+    void aBuildThatHasFailedIsResumedByTheNextQuery() {
+        peer.channel.commit(peer.channel.propose(basic().write("a", value(1))));
+        peer.declare(BY_V);
+        peer.buildFor(1);
+
+        assertThat(execute(PUBLIC, SORTED).access()).isEqualTo(Access.SORTED_SCAN);
+        peer.build();
+        assertThat(execute(PUBLIC, SORTED).access()).isEqualTo(Access.INDEX);
     }
 
     private List<String> filesWith(ByteString bytes) throws IOException {
