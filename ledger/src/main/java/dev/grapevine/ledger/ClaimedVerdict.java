@@ -43,6 +43,11 @@ public record ClaimedVerdict(ByteString codes, ByteString commitHash) {
                 : ByteString.EMPTY;
     }
 
+    /** This claim for a channel on which peers may disagree about commit hashes. */
+    public ClaimedVerdict withoutCommitHash() {
+        return new ClaimedVerdict(codes, ByteString.EMPTY);
+    }
+
     /** The differences between the claim and our own verdict, a sentence each. A missing claim, NOT_VALIDATED included, is no difference. */
     public List<String> differences(ValidatedBlock own) {
         return differences(new ClaimedVerdict(own.codes(), own.commitHash()));

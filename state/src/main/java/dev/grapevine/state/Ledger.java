@@ -22,6 +22,11 @@ public interface Ledger {
     /** Hash of the last durably stored block's header; empty for an empty chain. */
     ByteString lastHash();
 
+    /** Whether healthy peers of the channel have equal commit hashes. If not, only validation codes can show a fault. */
+    default boolean hasComparableCommitHashes() {
+        return true;
+    }
+
     /**
      * Appends the next block; several may be under way, strictly in order, so that one sync serves them all.
      *

@@ -137,7 +137,9 @@ final class CompareCommand implements Callable<Integer> {
                 }
             }
             return differences.isEmpty()
-                    ? List.of("the validation codes are equal, but the transactions' writes differ")
+                    ? List.of(
+                            "the validation codes are equal, but the transactions' writes differ. With CouchDB,"
+                                    + " healthy peers can differ in this way after a transaction that sets only a key's endorsement policy")
                     : differences;
         }
 

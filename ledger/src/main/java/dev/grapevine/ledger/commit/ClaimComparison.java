@@ -28,8 +28,10 @@ final class ClaimComparison {
         this.differing = differing;
     }
 
-    void compare(ValidatedBlock own) {
-        List<String> differences = ClaimedVerdict.of(own.block()).differences(own);
+    /** @param hashesToo whether healthy peers of the channel have equal commit hashes */
+    void compare(ValidatedBlock own, boolean hashesToo) {
+        ClaimedVerdict claim = ClaimedVerdict.of(own.block());
+        List<String> differences = (hashesToo ? claim : claim.withoutCommitHash()).differences(own);
         if (differences.isEmpty()) {
             return;
         }

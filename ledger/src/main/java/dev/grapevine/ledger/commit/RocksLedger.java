@@ -139,6 +139,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     }
 
     @Override
+    public boolean hasComparableCommitHashes() {
+        return validation == null || validation.hasComparableHashes(height());
+    }
+
+    @Override
     public void append(VerifiedBlock block, Consumer<@Nullable Throwable> done) {
         if (closed.get()) {
             loop.execute(() -> done.accept(new IllegalStateException(obstacle().orElseThrow())));

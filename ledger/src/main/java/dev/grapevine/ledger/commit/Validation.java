@@ -22,6 +22,7 @@ import dev.grapevine.ledger.pvtstore.PrivateTables;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.statedb.RocksStateStore;
@@ -265,7 +266,7 @@ final class Validation implements BlockWriter {
     public void publish() {
         judged = Math.max(judged, state.savepoint().height());
         checkRecovery();
-        decided.forEach(claims::compare);
+        decided.forEach(block -> claims.compare(block, hasComparableHashes(0)));
         decided.forEach(counts::count);
         listener.accept(List.copyOf(decided));
         decided.clear();
@@ -282,6 +283,15 @@ final class Validation implements BlockWriter {
             }
             LOG.info("A channel has its height from before a rollback again: channel={} height={}", channel, needed);
         }
+    }
+
+    /**
+     * Whether healthy peers have equal commit hashes, as far as a state of at least this height can tell. With CouchDB, the hash of a transaction
+     * that sets only a key's metadata depends on each peer's cache. The blocks before a snapshot may have had such a transaction.
+     */
+    boolean hasComparableHashes(long height) {
+        return settings.database() != StateDatabase.COUCHDB
+                || (validatedHeight() >= height && chain.base().height() == 0 && !state.hasAnyMetadata());
     }
 
     /** Number of blocks that are worked into the state. */

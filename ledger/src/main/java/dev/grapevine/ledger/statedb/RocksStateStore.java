@@ -142,6 +142,11 @@ public final class RocksStateStore implements StateStore {
         return withMetadata.contains(namespace);
     }
 
+    /** Whether any chaincode has, or had, keys with metadata. */
+    public boolean hasAnyMetadata() {
+        return !withMetadata.isEmpty();
+    }
+
     @Override
     public StateCursor scan(ByteString namespace, ByteString start, ByteString end) {
         return new StateCursor(chain.hold(), new ReadOptions(), namespace, start, end);

@@ -4,14 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.update.Updates;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToIntFunction;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ClaimComparisonTest {
     /** As a Go peer has committed it, with its codes and its commit hash. */
@@ -39,13 +46,34 @@ class ClaimComparisonTest {
 
     @Test
     void countsBlocksOfWhichAnotherPeerSaysOtherwise() {
-        comparison.compare(found(CLAIM.codes(), CLAIM.commitHash()));
+        comparison.compare(found(CLAIM.codes(), CLAIM.commitHash()), true);
         assertThat(differing).hasValue(0);
 
-        comparison.compare(found(ByteString.copyFrom(new byte[] {99}), CLAIM.commitHash()));
-        comparison.compare(found(CLAIM.codes(), ByteString.copyFromUtf8("another")));
+        comparison.compare(found(ByteString.copyFrom(new byte[] {99}), CLAIM.commitHash()), true);
+        comparison.compare(found(CLAIM.codes(), ByteString.copyFromUtf8("another")), true);
 
         assertThat(differing).hasValue(2);
+    }
+
+    @Test
+    void withCouchDbADifferentHashCountsOnlyUntilAKeyHasMetadata(@TempDir Path root) throws IOException {
+        try (DocumentLedger peer = new DocumentLedger(root)) {
+            ToIntFunction<TxValidationCode> claimed = code -> {
+                peer.commit(ChaincodeChanges.of("shop").write("other", "{}"), code);
+                return (int) peer.meters.value("ledger_verdict_differences", HandmadeChannel.NAME.name());
+            };
+            peer.commit(ChaincodeChanges.of("shop").write("key", "{\"b\": 1, \"a\": 2}"));
+            assertThat(peer.ledger.hasComparableCommitHashes()).isTrue();
+            assertThat(claimed.applyAsInt(TxValidationCode.VALID)).isEqualTo(1);
+
+            peer.commit(ChaincodeChanges.of("shop").setPolicy("key", ByteString.EMPTY), TxValidationCode.VALID);
+
+            assertThat(claimed.applyAsInt(TxValidationCode.VALID)).isEqualTo(1);
+            assertThat(claimed.applyAsInt(TxValidationCode.MVCC_READ_CONFLICT)).isEqualTo(2);
+        }
+        try (DocumentLedger restarted = new DocumentLedger(root)) {
+            assertThat(restarted.ledger.hasComparableCommitHashes()).isFalse();
+        }
     }
 
     @Test

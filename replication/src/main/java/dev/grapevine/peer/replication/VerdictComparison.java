@@ -127,8 +127,11 @@ final class VerdictComparison {
 
     private void compare(Question question, Block theirs) {
         Block own = question.own();
+        ClaimedVerdict claim = ledger.hasComparableCommitHashes()
+                ? ClaimedVerdict.of(theirs)
+                : ClaimedVerdict.of(theirs).withoutCommitHash();
         List<String> differences = own.getHeader().equals(theirs.getHeader())
-                ? ClaimedVerdict.of(theirs).differences(ClaimedVerdict.of(own))
+                ? claim.differences(ClaimedVerdict.of(own))
                 : List.of("it has a different block with this number");
         if (differences.isEmpty()) {
             return;

@@ -56,6 +56,8 @@ class VerdictComparisonTest {
             new Peers(),
             peer -> "Org2MSP peer0:7051");
 
+    private boolean comparableHashes = true;
+
     /** Blocks with a verdict of one transaction. */
     private static ByteString block(int number, int code, String hash) {
         Block.Builder block = Block.newBuilder();
@@ -120,6 +122,18 @@ class VerdictComparisonTest {
     }
 
     @Test
+    void countsOnlyDifferentCodesWhereHealthyPeersMayHaveDifferentHashes() {
+        comparableHashes = false;
+        haveBlocks("b");
+        answer(FOREIGN, block(2, 0, "c"));
+        time.runFor(VerdictComparison.BETWEEN);
+        answer(FOREIGN, block(2, 11, "c"));
+
+        assertThat(meters.value("ledger_peer_verdict_differences", "mychannel", "Org2MSP peer0:7051"))
+                .isEqualTo(1);
+    }
+
+    @Test
     void asksNobodyWithoutAVerdictOfItsOwn() {
         haveBlocks("");
 
@@ -148,6 +162,11 @@ class VerdictComparisonTest {
         @Override
         public ByteString lastHash() {
             return ByteString.EMPTY;
+        }
+
+        @Override
+        public boolean hasComparableCommitHashes() {
+            return comparableHashes;
         }
 
         @Override
