@@ -33,6 +33,7 @@ final class ForegroundPeer {
         LogbackLevels logging = new LogbackLevels();
         NodeCommand.activate(logging);
         Signals.dumpThreadsOnUsr1();
+        HeapTrimmer.start();
         Map<String, String> environment = new HashMap<>(System.getenv());
         if (devMode) {
             environment.put("CORE_CHAINCODE_MODE", "dev");

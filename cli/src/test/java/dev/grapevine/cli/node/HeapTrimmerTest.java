@@ -1,0 +1,58 @@
+package dev.grapevine.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class HeapTrimmerTest {
+    private static final long MIB = 1 << 20;
+
+    private long heap = 24 * MIB;
+    private long live = 30 * MIB;
+    private long collectorMillis;
+    private int collections;
+    private final HeapTrimmer trimmer = new HeapTrimmer(() -> heap, () -> collectorMillis, () -> {
+        heap = live;
+        collectorMillis += 300;
+        collections++;
+    });
+
+    private void pass(int intervals, long heapAtLeast, long millisEach) {
+        for (int interval = 0; interval < intervals; interval++) {
+            heap = Math.max(heap, heapAtLeast);
+            collectorMillis += millisEach;
+            trimmer.check();
+        }
+    }
+
+    @Test
+    void theHeapShrinksOnceAfterABurstAndNeverDuringIt() {
+        pass(10, 40 * MIB, 0);
+        pass(10, 140 * MIB, 1_000);
+        assertThat(collections).isZero();
+
+        pass(100, 0, 20);
+
+        assertThat(collections).isOne();
+        assertThat(heap).isEqualTo(live);
+    }
+
+    @Test
+    void aHeapThatIsInUseIsNotCollectedAgain() {
+        live = 500 * MIB;
+
+        pass(100, live, 0);
+
+        assertThat(collections).isOne();
+    }
+
+    @Test
+    void aLoadThatKeepsNeedingTheMemoryIsInterruptedAboutOnceAnHour() {
+        pass(1_000, 140 * MIB, 0);
+        collections = 0;
+
+        pass(24 * 180, 140 * MIB, 0);
+
+        assertThat(collections).isBetween(20, 24);
+    }
+}
