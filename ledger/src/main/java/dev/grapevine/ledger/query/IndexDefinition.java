@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.query;
 
+import com.google.common.base.Supplier;
+import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
@@ -9,6 +11,7 @@ import dev.grapevine.ledger.document.JsonWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,8 @@ public final class IndexDefinition {
     private final List<FieldPath> columns;
     private final Json filterJson;
     private final Selector filter;
+    /** Every query that uses the index asks for it. */
+    private final Supplier<String> layout = Suppliers.memoize(this::describeLayout);
 
     private IndexDefinition() {
         source = ByteString.EMPTY;
@@ -163,6 +168,10 @@ public final class IndexDefinition {
 
     /** A text that is equal for two indexes only if they have the same entries, whatever they are called. */
     public String layout() {
+        return Objects.requireNonNull(layout.get());
+    }
+
+    private String describeLayout() {
         if (isPrimary()) {
             return "";
         }
