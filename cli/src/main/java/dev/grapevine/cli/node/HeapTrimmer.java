@@ -1,6 +1,7 @@
 package dev.grapevine.cli.node;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.grapevine.ledger.rocks.RocksTables;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -61,6 +62,8 @@ final class HeapTrimmer {
 
     /** Collections under load keep their usual free space, and only this one leaves the minimum. */
     private static void shrink() {
+        // The burst has filled the memtables too, and nothing else would empty them in an idle peer.
+        RocksTables.flushAll();
         HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         String usual = options.getVMOption(MAX_FREE).getValue();
         options.setVMOption(MAX_FREE, options.getVMOption(MIN_FREE).getValue());

@@ -90,6 +90,15 @@ final class DatabaseMemory {
             }
         }
 
+        /** Has every database flush that has a mebibyte or more to free. */
+        void flushAll() {
+            bytes.forEach((database, unwritten) -> {
+                if (unwritten >= MIB && bytes.replace(database, unwritten, 0L)) {
+                    database.writeTables();
+                }
+            });
+        }
+
         void forget(Database database) {
             bytes.remove(database);
         }

@@ -226,6 +226,12 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         memory.unwritten().note(this, db.getAggregatedLongProperty("rocksdb.cur-size-active-mem-table"));
     }
 
+    /** Begins to flush the memtables of all databases of this process, to free their memory. From any thread. */
+    public static void flushAll() {
+        RocksLibrary.load();
+        DatabaseMemory.ofProcess().unwritten().flushAll();
+    }
+
     @Override
     public void writeTables() {
         closing.lock();

@@ -37,6 +37,18 @@ class DatabaseMemoryTest {
     }
 
     @Test
+    void flushingAllLeavesOutWhatIsSmallOrFlushedAlready() {
+        DatabaseMemory.Unwritten roomy = new DatabaseMemory.Unwritten(100 * MIB);
+        roomy.note(idle, 1_000);
+        roomy.note(busy, 5 * MIB);
+
+        roomy.flushAll();
+        roomy.flushAll();
+
+        assertThat(written).containsExactly("busy");
+    }
+
+    @Test
     void aLargeBatchIsNotKeptInMemory(@TempDir Path folder) {
         try (BlockStore chain = BlockStore.open(new ChannelId("large"), folder)) {
             put(chain, 20 * MIB);
