@@ -2,6 +2,8 @@ package dev.grapevine.interop.chaincode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.DiscoveryClient;
@@ -39,7 +41,8 @@ final class SamplesNetwork implements AutoCloseable {
 
     private final Path copies = network.folder().resolve("fabric-samples");
 
-    void start() throws IOException {
+    /** @param stateDatabase {@code goleveldb} or {@code CouchDB} */
+    void start(String stateDatabase) throws IOException {
         network.generateKeys(
                 config -> config.replaceAll("(?s)(Domain: (org\\d)\\.lab.*?SANS: \\[)", "$1peer0.$2.example.com, "));
         network.up();
@@ -55,6 +58,8 @@ final class SamplesNetwork implements AutoCloseable {
             GrapevineNode node = network.nodeInPlaceOf(replaced, PORTS.get(nodes.size()));
             nodes.add(node);
             node.start(Map.of(
+                    "CORE_LEDGER_STATE_STATEDATABASE",
+                    stateDatabase,
                     "CORE_PEER_GOSSIP_BOOTSTRAP",
                     node.address(),
                     "CORE_PEER_GOSSIP_USELEADERELECTION",
@@ -87,6 +92,44 @@ final class SamplesNetwork implements AutoCloseable {
                 user.resolve("signcerts/User1@" + organisation.domain() + "-cert.pem"),
                 user.resolve("signcerts/cert.pem"));
         copy(organisation.peer("peer0").resolve("tls"), to.resolve("peers/peer0." + domain + "/tls"));
+    }
+
+    /**
+     * Writes Org1's connection profile and a wallet for an application on the older SDK. With both identities in its wallet, the application does
+     * not call the Fabric CA.
+     */
+    void writeProfileAndWallet(String folder) throws IOException {
+        Organisation organisation = nodes.get(0).organisation();
+        String tlsCa = Files.readString(organisation.tlsAuthority()).replace("\n", "\\n");
+        Files.writeString(
+                copies.resolve("test-network/organizations/peerOrganizations/org1.example.com/connection-org1.json"),
+                Files.readString(ShimProcesses.samples()
+                                .orElseThrow()
+                                .resolve("test-network/organizations/ccp-template.json"))
+                        .replace("${ORG}", "1")
+                        .replace("${P0PORT}", PORTS.get(0).toString())
+                        .replace("${CAPORT}", "7054")
+                        .replace("${PEERPEM}", tlsCa)
+                        .replace("${CAPEM}", tlsCa));
+        Path wallet = Files.createDirectories(sample(folder).resolve("wallet"));
+        for (Map.Entry<String, String> user :
+                Map.of("admin", "Admin", "appUser", "User1").entrySet()) {
+            Path msp = organisation.user(user.getValue()).resolve("msp");
+            ObjectNode identity = new ObjectMapper().createObjectNode();
+            identity.put("type", "X.509")
+                    .put("version", 1)
+                    .put("mspId", organisation.mspId().name());
+            identity.putObject("credentials")
+                    .put("certificate", onlyFile(msp.resolve("signcerts")))
+                    .put("privateKey", onlyFile(msp.resolve("keystore")));
+            Files.writeString(wallet.resolve(user.getKey() + ".id"), identity.toString());
+        }
+    }
+
+    private static String onlyFile(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return Files.readString(files.findFirst().orElseThrow());
+        }
     }
 
     /** The copy of a folder of the samples. Its npm packages are a link; a module that has none installed gets those of the basic chaincode. */

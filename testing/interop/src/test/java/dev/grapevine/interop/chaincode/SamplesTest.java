@@ -49,7 +49,7 @@ class SamplesTest {
     static void start() throws IOException {
         assumeTrue(ShimProcesses.samples().isPresent(), ShimProcesses.MISSING);
         lab = new SamplesNetwork();
-        lab.start();
+        lab.start("goleveldb");
     }
 
     /** Gives each organisation a process of its own, since some contracts ask for the organisation of their peer. */
