@@ -41,8 +41,8 @@ final class CouchDbLab implements AutoCloseable {
     final CouchDb couchDb;
     final LabPeer ours;
     final LabPeer theirs;
+    final SigningIdentity user;
 
-    private final SigningIdentity user;
     private final Map<LabPeer, Connection> connections = new HashMap<>();
 
     CouchDbLab(String name) throws IOException {

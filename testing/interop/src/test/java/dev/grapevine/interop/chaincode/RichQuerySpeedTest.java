@@ -7,13 +7,22 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.OrdererClient;
+import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChannelAdministration;
 import dev.grapevine.interop.lab.ConfigEdits;
+import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.interop.lab.OrderingService;
+import dev.grapevine.interop.lab.Organisation;
+import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.compose.TransactionDraft;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -23,18 +32,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures commits, queries and memory beside a Go peer with CouchDB, and notes the figures. {@code -Dinterop.documents} switches it on and gives
- * the number of documents, which have 300 bytes and two indexes. Each owner has ten documents. {@code -Dinterop.alone} leaves the Go
+ * the number of documents, which have 300 bytes and two indexes. Each owner has ten documents. They are loaded by as many transactions
+ * as are measured afterwards, {@code -Dinterop.commits}. {@code -Dinterop.alone} leaves the Go
  * peer out, for sizes that would take it hours.
  */
 @FabricScenario
@@ -42,9 +53,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class RichQuerySpeedTest {
     private static final int DOCUMENTS = Integer.getInteger("interop.documents", 0);
     private static final int COMMITS = Integer.getInteger("interop.commits", 10_000);
+    private static final int WARM_UP = Integer.getInteger("interop.warmup", 1_500);
     private static final boolean ALONE = Boolean.getBoolean("interop.alone");
     private static final int BLOCK = 500;
-    private static final int LOADED_AT_ONCE = 200;
     private static final String CHAINCODE = "assets";
     private static final List<String> INDEXES =
             List.of("{'index':{'fields':['docType','owner']}}", "{'index':{'fields':['size']}}");
@@ -52,12 +63,15 @@ class RichQuerySpeedTest {
     private final Random random = new Random(1);
     private CouchDbLab lab;
     private List<LabPeer> peers;
+    private SigningIdentity endorser;
 
     @Test
     void besideAGoPeerWithCouchDb() throws IOException {
         try (CouchDbLab started = new CouchDbLab("rich-query-speed")) {
             lab = started;
             peers = ALONE ? List.of(lab.ours) : List.of(lab.ours, lab.theirs);
+            Organisation organisation = lab.ours.organisation();
+            endorser = organisation.identity(organisation.peer("peer1").resolve("msp"));
             new ChannelAdministration(lab.network).change(ConfigEdits.batchCount(BLOCK));
             ChaincodeServer server =
                     new ChaincodeServer(lab.deploy(CHAINCODE, ChaincodeServer.PORT, lab.indexes(INDEXES)));
@@ -66,11 +80,19 @@ class RichQuerySpeedTest {
                 if (ALONE) {
                     lab.theirs.stop();
                 }
-                load();
-                commits();
-                queries("equality on an index, 10 results", 300, () -> ofOwner(random.nextInt(DOCUMENTS / 10)));
-                queries("sorted page of 100", 150, () -> page(random.nextInt(DOCUMENTS - 100)));
-                queries("scan without an index, 1 result", 2, () -> query("{'selector':{'serial':7}}", 0));
+                commits(load());
+                queries(
+                        "GetState, for scale",
+                        WARM_UP,
+                        300,
+                        () -> operation("get", "", key(random.nextInt(DOCUMENTS))));
+                queries(
+                        "equality on an index, 10 results",
+                        WARM_UP,
+                        300,
+                        () -> ofOwner(random.nextInt(DOCUMENTS / 10)));
+                queries("sorted page of 100", 50, 100, () -> page(random.nextInt(DOCUMENTS - 1_000)));
+                queries("scan without an index, 1 result", 0, 1, () -> query("{'selector':{'serial':7}}", 0));
                 for (LabPeer peer : peers) {
                     long kibibytes = processes(peer)
                             .mapToLong(RichQuerySpeedTest::residentKibibytes)
@@ -98,20 +120,26 @@ class RichQuerySpeedTest {
                 .toString();
     }
 
-    private String put(int serial) {
-        String value =
-                "{'docType':'asset','owner':'owner%d','size':%d,'serial':%d,'color':'blue','tags':['new','insured'],'note':'%s'}"
-                        .formatted(
-                                serial % (DOCUMENTS / 10),
-                                random.nextInt(DOCUMENTS),
-                                serial,
-                                key(random.nextInt()).repeat(5));
-        return operation("put", "", key(serial), value.replace('\'', '"'));
+    private String document(int serial) {
+        return "{'docType':'asset','owner':'owner%d','size':%d,'serial':%d,'color':'blue','tags':['new','insured'],'note':'%s'}"
+                .formatted(
+                        serial % (DOCUMENTS / 10),
+                        random.nextInt(DOCUMENTS),
+                        serial,
+                        key(random.nextInt()).repeat(5))
+                .replace('\'', '"');
     }
 
-    private Envelope endorsed(List<String> operations) throws IOException {
-        GatewayClient.Proposed proposed = lab.propose(CHAINCODE, "documents", operations);
-        return lab.transaction(proposed, lab.endorse(lab.ours, proposed));
+    /** The test signs in the name of a third peer, because a peer that had endorsed the transaction would know its signatures already. */
+    private Envelope endorsed(ChaincodeChanges changes) {
+        ByteString nonce = Sha256.of(ByteString.copyFromUtf8("nonce " + random.nextLong()));
+        return new TransactionDraft(
+                        new ChannelId(FabricNetwork.CHANNEL),
+                        CHAINCODE,
+                        lab.user,
+                        nonce,
+                        ChaincodeChanges.together(changes))
+                .endorsedBy(List.of(endorser));
     }
 
     /** Returns the height of the chain once the orderer has cut the last block. */
@@ -126,17 +154,36 @@ class RichQuerySpeedTest {
         return ordering.height(ordering.names().get(0));
     }
 
-    private void load() throws IOException {
+    /** Returns the versions that the transactions have given their documents. */
+    private List<Height> load() {
+        long first = lab.ours.height();
         List<Envelope> transactions = new ArrayList<>();
-        for (int first = 0; first < DOCUMENTS; first += BLOCK) {
-            transactions.add(endorsed(
-                    IntStream.range(first, first + BLOCK).mapToObj(this::put).toList()));
-            if (transactions.size() == LOADED_AT_ONCE || first + BLOCK >= DOCUMENTS) {
-                long height = order(transactions);
-                peers.forEach(peer -> catchUp(peer, height));
-                transactions.clear();
+        for (int number = 0; number < COMMITS; number++) {
+            ChaincodeChanges changes = ChaincodeChanges.of(CHAINCODE);
+            for (int serial = number; serial < DOCUMENTS; serial += COMMITS) {
+                changes.write(key(serial), document(serial));
+            }
+            transactions.add(endorsed(changes));
+        }
+        long height = order(transactions);
+        peers.forEach(peer -> catchUp(peer, height));
+        return validTransactions(first);
+    }
+
+    /** The places of the transactions from a block on, all of which must be valid on both peers. */
+    private List<Height> validTransactions(long first) {
+        List<Height> places = new ArrayList<>();
+        for (long number = first; places.size() < COMMITS; number++) {
+            byte[] codes = ClaimedVerdict.of(lab.ours.block(number)).codes().toByteArray();
+            assertThat(codes).containsOnly(TxValidationCode.VALID_VALUE);
+            for (int index = 0; index < codes.length; index++) {
+                places.add(new Height(number, index));
             }
         }
+        if (!ALONE) {
+            lab.assertEqualCommitHashes();
+        }
+        return places;
     }
 
     /** Waits until a peer has a height and both its indexes answer. */
@@ -153,10 +200,13 @@ class RichQuerySpeedTest {
     }
 
     /** Each transaction reads and updates one document. The blocks wait at the orderer, and one peer commits them while the other is paused. */
-    private void commits() throws IOException {
+    private void commits(List<Height> versions) {
+        long first = lab.ours.height();
         List<Envelope> transactions = new ArrayList<>();
         for (int serial = 0; serial < COMMITS; serial++) {
-            transactions.add(endorsed(List.of(operation("get", "", key(serial)), put(serial))));
+            transactions.add(endorsed(ChaincodeChanges.of(CHAINCODE)
+                    .read(key(serial), versions.get(serial))
+                    .write(key(serial), document(serial))));
         }
         peers.forEach(LabPeer::pause);
         long height = order(transactions);
@@ -172,28 +222,31 @@ class RichQuerySpeedTest {
                     "%.0f a second, %.2f ms of CPU each"
                             .formatted(COMMITS / seconds, millis(cpuTime(peer).minus(before)) / COMMITS));
         }
+        validTransactions(first);
     }
 
-    /** The peers take turns. The first half of the proposals warms them up. */
-    private void queries(String what, int measured, Supplier<String> operations) {
+    /** The peers take turns, also during the warm-up. */
+    private void queries(String what, int warmUp, int measured, Supplier<String> operations) {
         List<List<Long>> times = List.of(new ArrayList<>(), new ArrayList<>());
         List<Duration> before = List.of();
-        for (int round = -measured; round < measured; round++) {
+        for (int round = -warmUp; round < measured; round++) {
             before = round == 0 ? peers.stream().map(this::cpuTime).toList() : before;
             GatewayClient.Proposed proposed = lab.propose(CHAINCODE, "documents", List.of(operations.get()));
             List<ByteString> payloads = new ArrayList<>();
             for (int peer = 0; peer < peers.size(); peer++) {
                 long start = System.nanoTime();
-                payloads.add(lab.endorse(peers.get(peer), proposed).getPayload());
+                ProposalResponse response = lab.endorse(peers.get(peer), proposed);
                 times.get(peer).add(System.nanoTime() - start);
+                payloads.add(response.getPayload());
+                assertThat(response.getResponse().getPayload().toStringUtf8().contains("\"docType\""))
+                        .as("the query has results")
+                        .isTrue();
             }
-            assertThat(payloads.get(0).equals(payloads.get(1)))
-                    .as("equal payloads")
-                    .isTrue();
+            assertThat(Set.copyOf(payloads).size()).as("different payloads").isOne();
         }
         for (int peer = 0; peer < peers.size(); peer++) {
             long median =
-                    times.get(peer).stream().skip(measured).sorted().toList().get(measured / 2);
+                    times.get(peer).stream().skip(warmUp).sorted().toList().get(measured / 2);
             Duration used = cpuTime(peers.get(peer)).minus(before.get(peer));
             note(
                     what,
