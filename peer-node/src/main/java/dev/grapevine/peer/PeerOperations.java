@@ -1,5 +1,6 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
@@ -8,14 +9,18 @@ import dev.grapevine.services.admin.LedgerOperations;
 import java.io.IOException;
 
 /** Passes each long operation that an administrator requests to the code that carries it out. */
-record PeerOperations(ServedChannels channels, PeerPruning pruning) implements LedgerOperations.Work {
+record PeerOperations(ServedChannels channels, PeerBackup backup, PeerPruning pruning)
+        implements LedgerOperations.Work {
     @Override
     public OperationReport run(LedgerOperation wanted, Progress progress) throws IOException {
         OperationReport.Builder report = OperationReport.newBuilder();
         return switch (wanted.getKindCase()) {
             case PRUNE ->
                 report.setPrune(pruning.run(wanted.getPrune(), progress)).build();
-            case BACKUP, KIND_NOT_SET ->
+            case BACKUP ->
+                report.setBackup(Backups.ofRunning(backup, channels, wanted.getBackup(), progress))
+                        .build();
+            case KIND_NOT_SET ->
                 throw new IllegalArgumentException("this peer does not know the operation; upgrade it");
         };
     }

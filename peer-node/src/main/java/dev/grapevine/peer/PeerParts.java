@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.comm.grpc.GrpcTransport;
+import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.index.QuerySettings;
@@ -90,8 +91,9 @@ final class PeerParts implements NodeParts {
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
         pruning = new PeerPruning(channels.open(), options.services().retention(), resources.control());
+        PeerBackup backup = options.services().backups().forPeer(options.node().storage(), ledgers);
         LedgerOperations operations =
-                new LedgerOperations(new PeerOperations(channels.open(), pruning), resources.control());
+                new LedgerOperations(new PeerOperations(channels.open(), backup, pruning), resources.control());
         runtime.atEnd(operations::close);
         services = forClients.all(chaincodes, operations, transport.tlsCertificateHash());
     }

@@ -18,9 +18,10 @@ import picocli.CommandLine.Parameters;
 /** The commands that work on ledgers. Values are shown as text if they are printable, else in hexadecimal. */
 @Command(
         name = "ledger",
-        description = "Read, compare and validate ledgers.",
+        description = "Read, compare, validate and back up ledgers.",
         mixinStandardHelpOptions = true,
         subcommands = {
+            BackupCommand.class,
             CompareCommand.class,
             MissingCommand.class,
             PruneCommand.class,

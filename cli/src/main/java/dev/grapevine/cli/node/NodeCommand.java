@@ -74,6 +74,11 @@ public final class NodeCommand {
         return file;
     }
 
+    /** Reads a peer's configuration as {@code node start} does. */
+    public static PeerConfiguration configuration(@Nullable Path given) {
+        return read(coreYaml(given), System.getenv());
+    }
+
     static PeerConfiguration read(Path file, Map<String, String> environment) {
         return read(file, environment, CoreYaml::read);
     }

@@ -76,16 +76,25 @@ public final class DatabaseCopy {
         }
     }
 
+    /** The name that a file of a copy has once the copy is complete. */
+    public static String nameOf(Path file) {
+        String name = file.getFileName().toString();
+        return name.contains(SHARED) ? name.substring(0, name.lastIndexOf('.')) : name;
+    }
+
+    /** The number of a file's bytes that belong to the copy. */
+    public static long lengthOf(Path file) throws IOException {
+        String name = file.getFileName().toString();
+        return name.contains(SHARED) ? Long.parseLong(name.substring(name.lastIndexOf('.') + 1)) : Files.size(file);
+    }
+
     /** Gives a copy a log of its own, unless it has one. To be done before it is opened. */
     public static void complete(Path copy) throws IOException {
         try (Stream<Path> files = Files.list(copy)) {
             for (Path shared : files.filter(
                             file -> file.getFileName().toString().contains(SHARED))
                     .toList()) {
-                String name = shared.getFileName().toString();
-                int end = name.indexOf(SHARED) + SHARED.length();
-                Path own = copy.resolve(name.substring(0, end - 1));
-                copy(shared, own, Long.parseLong(name.substring(end)));
+                copy(shared, copy.resolve(nameOf(shared)), lengthOf(shared));
                 Files.delete(shared);
             }
         }

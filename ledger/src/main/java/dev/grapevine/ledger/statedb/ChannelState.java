@@ -11,6 +11,7 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.ledger.store.StoreView;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -94,6 +95,14 @@ public final class ChannelState {
     /** Whether any block up to the {@link #savepoint} holds a transaction with this id, valid or not. */
     public boolean hasTransaction(ByteString id) {
         return store.hasTransaction(id);
+    }
+
+    /** Hard-links the whole database into a new directory between two commits, and returns the savepoint of that copy. */
+    public Savepoint copyTo(Path copy) {
+        return store.betweenCommits(() -> {
+            store.chain().copyTo(copy);
+            return store.savepoint();
+        });
     }
 
     /** The current state, for a snapshot. Close it. */

@@ -33,8 +33,9 @@ public record ServiceSettings(
         Optional<Path> snapshots,
         ChaincodeSettings chaincode,
         CouchDbSettings couchDb,
+        BackupSettings backups,
         RetentionSettings retention) {
-    /** For a peer that keeps all blocks. */
+    /** For a peer that keeps all blocks and has the default settings for backups. */
     public ServiceSettings(
             Duration authenticationTimeWindow,
             int endorserConcurrency,
@@ -57,6 +58,7 @@ public record ServiceSettings(
                 snapshots,
                 chaincode,
                 couchDb,
+                BackupSettings.defaults(),
                 RetentionSettings.OFF);
     }
 
@@ -111,6 +113,7 @@ public record ServiceSettings(
                 snapshots,
                 chaincode,
                 couchDb,
+                backups,
                 retention);
     }
 
@@ -127,6 +130,7 @@ public record ServiceSettings(
                 snapshots,
                 chaincode.withLaunch(launch),
                 couchDb,
+                backups,
                 retention);
     }
 
@@ -143,6 +147,7 @@ public record ServiceSettings(
                 snapshots,
                 chaincode,
                 couchDb,
+                backups,
                 kept);
     }
 
@@ -158,6 +163,7 @@ public record ServiceSettings(
                 settings.path("ledger.snapshots.rootDir"),
                 ChaincodeSettings.read(settings),
                 CouchDbSettings.read(settings),
+                BackupSettings.read(settings),
                 RetentionSettings.read(settings));
     }
 

@@ -1,0 +1,272 @@
+package dev.grapevine.cli.ledger;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.Output;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.node.NodeCommand;
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.Manifest;
+import dev.grapevine.ledger.backup.Restore;
+import dev.grapevine.ledger.backup.Verification;
+import dev.grapevine.ledger.backup.Verification.VerifiedLedger;
+import dev.grapevine.peer.Backups;
+import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.BackupRequest;
+import dev.grapevine.proto.admin.BackupResult;
+import dev.grapevine.proto.admin.LedgerOperation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a backup of a peer. The subcommands work on a directory of backups, and need neither a peer nor an identity. */
+@Command(
+        name = "backup",
+        description = {
+            "Back up a peer's ledgers, private data and chaincode packages, but not its keys. Only for administrators"
+                    + " of its organisation.",
+            "The peer keeps running, writes the backup to its ledger.backups.rootDir, and copies only what earlier"
+                    + " backups lack. Interrupting the command cancels the backup."
+        },
+        mixinStandardHelpOptions = true)
+final class BackupCommand implements Callable<Integer> {
+    private static final String DIRECTORY = "The directory of the backups: a peer's ledger.backups.rootDir, or a copy.";
+
+    @Mixin
+    private ConnectionOptions node;
+
+    @Option(
+            names = {"-c", "--channel"},
+            paramLabel = "NAME",
+            description = "The only channel to back up; by default all channels.")
+    private @Nullable String only;
+
+    @Option(names = "--stopped", description = "Back up a stopped peer on this machine instead of calling a peer.")
+    private boolean stopped;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "With --stopped: the peer's core.yaml; by default the one in FABRIC_CFG_PATH or the current"
+                    + " directory.")
+    private @Nullable Path config;
+
+    /** Selects one of the backups in a directory. */
+    static final class Selection {
+        @Parameters(index = "0", paramLabel = "BACKUPS", description = DIRECTORY)
+        private Path directory;
+
+        @Option(
+                names = {"-n", "--number"},
+                paramLabel = "N",
+                description = "The backup; by default the newest of all channels, or the newest that has --channel.")
+        private @Nullable Long number;
+
+        @Option(
+                names = {"-c", "--channel"},
+                paramLabel = "NAME",
+                description = "Leave out the backup's other channels.")
+        private @Nullable String name;
+
+        BackupDirectory backups() {
+            return new BackupDirectory(directory);
+        }
+
+        Manifest backup() throws IOException {
+            Optional<ChannelId> channel = channel(name);
+            Manifest backup =
+                    number == null ? backups().newest(channel) : backups().read(number);
+            if (channel.isPresent() && !backup.heights().containsKey(channel.get())) {
+                throw new IOException("backup " + backup.number() + " does not contain channel " + name);
+            }
+            return channel.map(backup::restrictedTo).orElse(backup);
+        }
+    }
+
+    private static Optional<ChannelId> channel(@Nullable String name) {
+        if (name != null && !ChannelId.isLegal(name)) {
+            throw new WrongUsage("'" + name + "' is not a valid channel name");
+        }
+        return Optional.ofNullable(name).map(ChannelId::new);
+    }
+
+    @Override
+    public Integer call() {
+        if (config != null && !stopped) {
+            throw new WrongUsage("--config needs --stopped; a running peer is selected with --peer");
+        }
+        BackupRequest.Builder request = BackupRequest.newBuilder();
+        channel(only).ifPresent(channel -> request.setChannel(channel.name()));
+        BackupResult result = stopped
+                ? ofStopped(request.build())
+                : node.operate(LedgerOperation.newBuilder().setBackup(request)).getBackup();
+        if (!result.getWarning().isEmpty()) {
+            node.output().remark("warning: " + result.getWarning());
+        }
+        Map<String, Long> heights = new TreeMap<>(result.getHeightsMap());
+        node.print(
+                json(result.getNumber(), result.getSize(), heights)
+                        .put("copied_bytes", result.getCopied())
+                        .put("directory", result.getDirectory()),
+                "backup " + result.getNumber() + " is in " + result.getDirectory() + ": " + text(heights) + "; copied "
+                        + text(result.getCopied()) + " of " + text(result.getSize()));
+        return 0;
+    }
+
+    private BackupResult ofStopped(BackupRequest request) {
+        PeerConfiguration configuration = NodeCommand.configuration(config);
+        return attempt(node.output(), progress -> Backups.ofStopped(configuration, request, progress));
+    }
+
+    @Command(
+            name = "list",
+            description = "List the backups in a directory, the newest first. The exit code is 1 if a manifest is"
+                    + " damaged.",
+            mixinStandardHelpOptions = true)
+    int list(@Mixin Output output, @Parameters(paramLabel = "BACKUPS", description = DIRECTORY) Path directory) {
+        BackupDirectory backups = new BackupDirectory(directory);
+        List<Long> numbers = attempt(output, progress -> backups.numbers());
+        if (numbers.isEmpty()) {
+            output.remark("there are no backups in " + directory);
+        }
+        int exitCode = 0;
+        for (long number : numbers) {
+            try {
+                Manifest backup = backups.read(number);
+                output.print(
+                        json(backup),
+                        number + "\t" + backup.time() + "\t" + text(backup.size()) + "\t"
+                                + (backup.only().isEmpty() ? "all: " : "only: ") + text(backup.heights()));
+            } catch (IOException e) {
+                output.remark(Printable.reason(e));
+                exitCode = 1;
+            }
+        }
+        return exitCode;
+    }
+
+    @Command(
+            name = "verify",
+            description = "Check a backup: the hashes of its files, RocksDB's checksums, and the hash chain of each"
+                    + " ledger. The exit code is 1 if it is damaged.",
+            mixinStandardHelpOptions = true)
+    void verify(@Mixin Output output, @Mixin Selection selection) {
+        Manifest backup = attempt(output, progress -> selection.backup());
+        List<VerifiedLedger> ledgers = attempt(output, new Verification(selection.backups(), backup)::run);
+        ObjectNode json = json(backup);
+        ObjectNode states = json.putObject("states");
+        StringBuilder text = new StringBuilder("backup " + backup.number() + " of " + backup.time() + " is intact");
+        for (VerifiedLedger ledger : ledgers) {
+            String commitHash = Hex.of(ledger.state().commitHash());
+            states.putObject(ledger.channel().name())
+                    .put("validated_height", ledger.state().height())
+                    .put("commit_hash", commitHash);
+            text.append("\n" + ledger.channel() + ": height " + ledger.height() + ", validated height "
+                    + ledger.state().height() + (commitHash.isEmpty() ? "" : ", commit hash " + commitHash));
+        }
+        output.print(json, text.toString());
+    }
+
+    @Command(
+            name = "restore",
+            description = "Write a backup into an empty directory, on which a peer can then start. Run it as the"
+                    + " peer's user. If it is interrupted, run it again.",
+            mixinStandardHelpOptions = true)
+    void restore(
+            @Mixin Output output,
+            @Mixin Selection selection,
+            @Option(
+                            names = "--to",
+                            required = true,
+                            paramLabel = "DIRECTORY",
+                            description = "The new peer.fileSystemPath.")
+                    Path target) {
+        Manifest restored = attempt(output, progress -> {
+            Manifest backup = selection.backup();
+            new Restore(selection.backups(), backup).into(target, progress);
+            return backup;
+        });
+        output.print(
+                json(restored),
+                "restored backup " + restored.number() + " of " + restored.time() + " into " + target + ": "
+                        + text(restored.heights()));
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete a backup, and the files that no other backup uses.",
+            mixinStandardHelpOptions = true)
+    void delete(
+            @Mixin Output output,
+            @Parameters(paramLabel = "BACKUPS", description = DIRECTORY) Path directory,
+            @Option(
+                            names = {"-n", "--number"},
+                            required = true,
+                            paramLabel = "N",
+                            description = "The backup.")
+                    long number) {
+        attempt(output, progress -> {
+            new BackupDirectory(directory).delete(number);
+            return number;
+        });
+        output.print(Json.object().put("deleted", number), "deleted backup " + number);
+    }
+
+    /** A step on local files. */
+    private interface Step<T> {
+        T run(Progress progress) throws IOException;
+    }
+
+    private static <T> T attempt(Output output, Step<T> step) {
+        return output.following("starting", progress -> {
+            try {
+                return step.run(progress);
+            } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+                throw new CommandFailure(Printable.reason(e));
+            }
+        });
+    }
+
+    private static ObjectNode json(Manifest backup) {
+        return json(backup.number(), backup.size(), backup.heights())
+                .put("time", backup.time().toString())
+                .put("all_channels", backup.only().isEmpty());
+    }
+
+    private static ObjectNode json(long number, long size, Map<?, Long> heights) {
+        ObjectNode json = Json.object().put("number", number).put("bytes", size);
+        ObjectNode channels = json.putObject("heights");
+        heights.forEach((channel, height) -> channels.put(channel.toString(), height));
+        return json;
+    }
+
+    private static String text(Map<?, Long> heights) {
+        return heights.isEmpty()
+                ? "no channels"
+                : heights.entrySet().stream()
+                        .map(entry -> entry.getKey() + " at height " + entry.getValue())
+                        .collect(Collectors.joining(", "));
+    }
+
+    private static String text(long bytes) {
+        return String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));
+    }
+}

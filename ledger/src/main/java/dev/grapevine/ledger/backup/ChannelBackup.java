@@ -1,0 +1,133 @@
+package dev.grapevine.ledger.backup;
+
+import dev.grapevine.ledger.backup.BackupWriter.Source;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.DatabaseCopy;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Adds one channel's ledger to a backup.
+ *
+ * @param data the peer's directory
+ */
+record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
+    static final String LEDGERS = "ledgers";
+
+    /** No channel has this name, and a start deletes every directory of the ledgers that begins with an underscore. */
+    private static final String LINKS = "_+backup";
+
+    /** These are RocksDB's lock and its log messages, temporary files, and the height, which is written anew. */
+    private static final Pattern SKIPPED = Pattern.compile("LOCK|LOG.*|.*\\.(new|dbtmp)|trial|height");
+
+    /** Whether a file is one of RocksDB's tables or blob files. */
+    static boolean isTable(String path) {
+        return path.endsWith(".sst") || path.endsWith(".blob");
+    }
+
+    static String chain(ChannelId channel) {
+        return LEDGERS + "/" + channel + "/chain";
+    }
+
+    /** Whether a path belongs to the ledger or the marks of some other channel. */
+    static boolean isOfAnother(ChannelId channel, String path) {
+        String[] names = path.split("/", -1);
+        return names.length > 2
+                && names[0].equals(LEDGERS)
+                && !names[names[1].startsWith("+") ? 2 : 1].equals(channel.name());
+    }
+
+    /** Adds a ledger that is committing blocks. The commits pause only while its files are linked, and it may be closed or reopened after that. */
+    void addOpen(RocksLedger ledger) throws IOException {
+        // The notes come first: a note that is older than the database only makes the peer repeat a step.
+        addNotes();
+        Path links = data.resolve(LEDGERS).resolve(LINKS);
+        PrivateFiles.deleteTree(links);
+        try {
+            requireWritable(ledger);
+            PrivateFiles.createFolder(links);
+            long durable = ledger.chain().height();
+            long validated =
+                    ledger.state().orElseThrow().copyTo(links.resolve("chain")).height();
+            requireWritable(ledger);
+            addDatabase(links.resolve("chain"), Math.max(durable, validated));
+        } finally {
+            PrivateFiles.deleteTree(links);
+        }
+    }
+
+    /** After a failed write, the files may lack blocks that the state in memory has. */
+    private void requireWritable(RocksLedger ledger) throws IOException {
+        String failure = ledger.writeFailure().orElse("");
+        if (!failure.isEmpty()) {
+            throw new IOException(failure + ". Try again when writes have resumed, or stop the peer and use --stopped");
+        }
+    }
+
+    /** Adds a ledger that nobody opens meanwhile. Its files are only read. */
+    void addClosed() throws IOException {
+        addNotes();
+        Path chain = data.resolve(chain(channel));
+        byte[] noted = new DurableFile(ChannelFolders.heightMark(chain)).read().orElse(new byte[0]);
+        addDatabase(chain, noted.length == Long.BYTES ? Keys.number(noted) : 0);
+    }
+
+    private void addDatabase(Path database, long height) throws IOException {
+        List<Source> sources = new ArrayList<>();
+        for (Path file : BackupDirectory.children(database)) {
+            if (isWanted(file)) {
+                sources.add(new Source(
+                        chain(channel) + "/" + DatabaseCopy.nameOf(file), file, DatabaseCopy.lengthOf(file)));
+            }
+        }
+        writer.add("copying channel " + channel, sources);
+        writer.add(LEDGERS + "/" + channel + "/height", Keys.number(height));
+        writer.addChannel(channel, height);
+    }
+
+    /** Adds the small files beside the database, the channel's marks, and the snapshot requests that still wait for their blocks. */
+    private void addNotes() throws IOException {
+        String own = LEDGERS + "/" + channel;
+        for (Path file : BackupDirectory.children(data.resolve(own))) {
+            if (isWanted(file)) {
+                addIfPresent(writer, data, own + "/" + file.getFileName());
+            }
+        }
+        for (Path marks : BackupDirectory.children(data.resolve(LEDGERS))) {
+            if (marks.getFileName().toString().startsWith("+") && Files.isRegularFile(marks.resolve(channel.name()))) {
+                addIfPresent(writer, data, LEDGERS + "/" + marks.getFileName() + "/" + channel);
+            }
+        }
+        for (Path request : BackupDirectory.children(data.resolve(own).resolve("snapshots"))) {
+            if (Files.notExists(request.resolve("chain"))) {
+                writer.addDirectory(own + "/snapshots/" + request.getFileName());
+            }
+        }
+    }
+
+    /** Adds a small file that a running peer may replace or delete at any time. */
+    static void addIfPresent(BackupWriter writer, Path data, String path) throws IOException {
+        byte[] bytes;
+        try {
+            bytes = Files.readAllBytes(data.resolve(path));
+        } catch (NoSuchFileException deleted) {
+            return;
+        }
+        writer.add(path, bytes);
+    }
+
+    private static boolean isWanted(Path file) {
+        return Files.isRegularFile(file)
+                && !SKIPPED.matcher(file.getFileName().toString()).matches();
+    }
+}

@@ -1,0 +1,11 @@
+package dev.grapevine.ledger.backup;
+
+import java.util.Optional;
+
+/**
+ * The result of a backup.
+ *
+ * @param copiedBytes the bytes that were written; earlier backups already had the rest
+ * @param warning a failure that came after the backup was complete
+ */
+public record CompletedBackup(Manifest manifest, long copiedBytes, Optional<String> warning) {}

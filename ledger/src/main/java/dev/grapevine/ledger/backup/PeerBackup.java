@@ -1,0 +1,136 @@
+package dev.grapevine.ledger.backup;
+
+import dev.grapevine.ledger.backup.BackupWriter.Source;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Progress;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Backs up a peer's directory. The caller holds the directory's lock.
+ *
+ * @param data the peer's directory
+ * @param ledgers the ledgers in that directory
+ * @param keep the number of backups of all channels that are kept, and likewise of each single channel
+ */
+public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory backups, int keep) {
+    static final String FORMAT = "format";
+    static final String LIFECYCLE = "lifecycle";
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerBackup.class);
+    private static final String PACKAGES = LIFECYCLE + "/chaincodes";
+    private static final String ID = "backup-id";
+
+    /** The peer replaces each of these files as a whole. */
+    private static final Pattern SMALL_FILES =
+            Pattern.compile(FORMAT + "|" + ID + "|incarnation|lease-votes|data-[0-9a-f]+");
+
+    /** Adds a channel to the backup. */
+    private interface ChannelStep {
+        void add(ChannelBackup backup) throws IOException;
+    }
+
+    /**
+     * Backs up a running peer. It fails if a channel should be open and is not, so that a damaged ledger never displaces a good backup.
+     *
+     * @param only the channel to back up; empty for all channels that the peer has not left
+     * @param open finds a channel's open ledger
+     */
+    public CompletedBackup ofRunning(
+            Optional<ChannelId> only, Function<ChannelId, Optional<RocksLedger>> open, Progress progress)
+            throws IOException {
+        return write(only, progress, backup -> {
+            ChannelId channel = backup.channel();
+            Optional<RocksLedger> ledger = open.apply(channel);
+            if (ledger.isPresent()) {
+                backup.addOpen(ledger.get());
+            } else if (ledgers.marks().has(channel, Mark.PAUSED)) {
+                backup.addClosed();
+            } else {
+                throw new IOException("channel " + channel
+                        + " is not open: it is being joined or left, or /healthz shows why it cannot be opened");
+            }
+        });
+    }
+
+    /** Backs up a peer that is not running. */
+    public CompletedBackup ofStopped(Optional<ChannelId> only, Progress progress) throws IOException {
+        return write(only, progress, ChannelBackup::addClosed);
+    }
+
+    private CompletedBackup write(Optional<ChannelId> only, Progress progress, ChannelStep step) throws IOException {
+        List<ChannelId> joined = ledgers.joined();
+        if (only.isPresent() && !joined.contains(only.get())) {
+            throw new IllegalArgumentException("this peer is not in channel '" + only.get() + "'");
+        }
+        try (BackupWriter writer = BackupWriter.begin(backups, progress)) {
+            String source = id();
+            if (writer.hasOtherSource(source)) {
+                throw new IOException(
+                        backups.root() + " holds the backups of another peer, or of an earlier data"
+                                + " directory of this peer; move them away, or set ledger.backups.rootDir to another directory");
+            }
+            for (ChannelId channel : only.map(List::of).orElse(joined)) {
+                step.add(new ChannelBackup(data, channel, writer));
+            }
+            // The packages come last, so that the backup has every package that was installed when its ledgers were
+            // copied.
+            writer.add("copying the chaincode packages", packages());
+            for (Path file : BackupDirectory.children(data)) {
+                String name = file.getFileName().toString();
+                if (SMALL_FILES.matcher(name).matches()) {
+                    ChannelBackup.addIfPresent(writer, data, name);
+                }
+            }
+            return logged(writer.commit(source, only, keep));
+        }
+    }
+
+    private CompletedBackup logged(CompletedBackup backup) {
+        LOG.info(
+                "Backup completed: number={} directory={} heights={} copiedBytes={}",
+                backup.manifest().number(),
+                backups.root(),
+                backup.manifest().heights(),
+                backup.copiedBytes());
+        backup.warning().ifPresent(warning -> LOG.warn("Backup cleanup failed: {}", warning));
+        return backup;
+    }
+
+    /** A restored directory has the same ID, so it continues the series of backups. An empty or foreign directory cannot displace them. */
+    private String id() throws IOException {
+        DurableFile file = new DurableFile(data.resolve(ID));
+        if (Files.notExists(file.path())) {
+            file.replace(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+        }
+        String id = Files.readString(file.path()).strip();
+        if (!id.matches("[0-9a-f-]+")) {
+            throw new IOException(file + " is damaged; write the word after 'source' in a backup's manifest into it");
+        }
+        return id;
+    }
+
+    private List<Source> packages() throws IOException {
+        List<Source> packages = new ArrayList<>();
+        for (Path file : BackupDirectory.children(data.resolve(PACKAGES))) {
+            if (file.toString().endsWith(".tar.gz")) {
+                packages.add(Source.whole(PACKAGES + "/" + file.getFileName(), file));
+            }
+        }
+        return packages;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.grapevine.ledger.backup;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.backup.Manifest.Part;
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Progress;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes a backup into an empty directory, and checks every file's hash on the way. Until the last step, the file {@code format} contains a word
+ * instead of a number, so no peer starts on the directory, and the restore can be repeated there.
+ */
+public record Restore(BackupDirectory backups, Manifest backup) {
+    private static final ByteString UNFINISHED = ByteString.copyFromUtf8("restoring\n");
+
+    /** A new volume, or a start or restore that has failed at once, leaves these. */
+    private static final Set<String> HARMLESS = Set.of("lost+found", DirectoryLock.FILE, PeerBackup.FORMAT + ".new");
+
+    /** Restores the backup. It fails if the directory is in use or not empty, or the backup is damaged. */
+    public void into(Path target, Progress progress) throws IOException {
+        DurableFile format = new DurableFile(target.resolve(PeerBackup.FORMAT));
+        requireEmpty(target, format);
+        PrivateFiles.createFolder(target);
+        try (Closeable lock = DirectoryLock.take(target, "a peer or another restore")) {
+            requireEmpty(target, format);
+            format.replace(UNFINISHED.toByteArray());
+            PrivateFiles.deleteTree(target.resolve(ChannelBackup.LEDGERS));
+            PrivateFiles.deleteTree(target.resolve(PeerBackup.LIFECYCLE));
+            ByteProgress copied = new ByteProgress(progress, "restoring backup " + backup.number(), backup.size());
+            ByteArrayOutputStream number = new ByteArrayOutputStream();
+            for (Map.Entry<String, List<Part>> file : files().entrySet()) {
+                if (file.getKey().equals(PeerBackup.FORMAT)) {
+                    backups.content().read(file.getValue().get(0), number, copied);
+                } else {
+                    write(file.getValue(), target.resolve(file.getKey()), copied);
+                }
+            }
+            for (String directory : backup.directories()) {
+                PrivateFiles.createFolder(target.resolve(directory));
+            }
+            syncDirectories(target);
+            format.replace(number.toByteArray());
+        }
+    }
+
+    private void requireEmpty(Path target, DurableFile format) throws IOException {
+        if (Files.exists(target) && !Files.isDirectory(target)) {
+            throw new IOException(target + " is not a directory");
+        }
+        if (format.read().map(ByteString::copyFrom).equals(Optional.of(UNFINISHED))) {
+            return;
+        }
+        for (Path entry : BackupDirectory.children(target)) {
+            boolean holdsTheBackups =
+                    Files.exists(entry) && backups.root().toRealPath().startsWith(entry.toRealPath());
+            String name = entry.getFileName().toString();
+            boolean isOverwritten = name.equals(ChannelBackup.LEDGERS) || name.equals(PeerBackup.LIFECYCLE);
+            if (!HARMLESS.contains(name) && (!holdsTheBackups || isOverwritten)) {
+                throw new IOException(target + " is not empty: it contains " + name + "; nothing was changed");
+            }
+        }
+    }
+
+    /** The parts of each file, by the file's path. */
+    Map<String, List<Part>> files() {
+        return backup.parts().stream()
+                .collect(Collectors.groupingBy(Part::path, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** The file gets its old modification time, by which the next backup recognises it. */
+    void write(List<Part> parts, Path file, LongConsumer copied) throws IOException {
+        PrivateFiles.createFolder(Objects.requireNonNull(file.getParent()));
+        Files.deleteIfExists(file);
+        try (FileChannel target = ContentStore.create(file)) {
+            for (Part part : parts) {
+                backups.content().read(part, Channels.newOutputStream(target), copied);
+            }
+            Files.setLastModifiedTime(file, FileTime.from(parts.get(0).modified()));
+            target.force(true);
+        }
+    }
+
+    private static void syncDirectories(Path target) throws IOException {
+        for (String top : List.of(ChannelBackup.LEDGERS, PeerBackup.LIFECYCLE)) {
+            if (Files.exists(target.resolve(top))) {
+                try (Stream<Path> all = Files.walk(target.resolve(top))) {
+                    for (Path directory : all.filter(Files::isDirectory).toList()) {
+                        ChannelFolders.sync(directory);
+                    }
+                }
+            }
+        }
+        ChannelFolders.sync(target);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.grapevine.peer.config;
+
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.PeerBackup;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.node.config.Settings;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The settings of backups.
+ *
+ * @param directory the only place to which backups are written; empty for {@code backups} in the peer's directory ({@code ledger.backups.rootDir})
+ * @param keep the number of backups that are kept of all channels, and of each single channel ({@code ledger.backups.keep})
+ */
+public record BackupSettings(Optional<Path> directory, int keep) {
+    private static final int DEFAULT_KEEP = 3;
+
+    public BackupSettings {
+        if (keep < 1) {
+            throw new IllegalArgumentException("at least one backup must be kept, not " + keep);
+        }
+    }
+
+    public static BackupSettings defaults() {
+        return new BackupSettings(Optional.empty(), DEFAULT_KEEP);
+    }
+
+    static BackupSettings read(Settings settings) {
+        return new BackupSettings(
+                settings.path("ledger.backups.rootDir"), settings.limit("ledger.backups.keep", DEFAULT_KEEP));
+    }
+
+    /** Applies the settings to a peer's directory. */
+    public PeerBackup forPeer(Path data, LedgerDirectory ledgers) {
+        Path root = directory.orElseGet(() -> data.resolve("backups")).toAbsolutePath();
+        return new PeerBackup(data, ledgers, new BackupDirectory(root), keep);
+    }
+}
