@@ -1,5 +1,6 @@
 package dev.grapevine.bank;
 
+import dev.grapevine.bank.checks.BackupsMatchChain;
 import dev.grapevine.bank.checks.BalancesFollowFromChain;
 import dev.grapevine.bank.checks.Book;
 import dev.grapevine.bank.checks.Check;
@@ -23,6 +24,7 @@ import dev.grapevine.bank.faults.FullDisk;
 import dev.grapevine.bank.faults.JoinFromSnapshot;
 import dev.grapevine.bank.faults.KilledLaunchedChaincode;
 import dev.grapevine.bank.faults.KilledPeer;
+import dev.grapevine.bank.faults.RestoreFromBackup;
 import dev.grapevine.bank.faults.SlowChaincode;
 import dev.grapevine.bank.faults.Timeouts;
 import dev.grapevine.bank.operations.AwaitAnswers;
@@ -37,6 +39,7 @@ import dev.grapevine.bank.operations.RangeSum;
 import dev.grapevine.bank.operations.Resubmit;
 import dev.grapevine.bank.operations.RichQuerySum;
 import dev.grapevine.bank.operations.StateQuery;
+import dev.grapevine.bank.operations.TakeBackup;
 import dev.grapevine.bank.operations.TakeSnapshot;
 import dev.grapevine.bank.operations.Transfer;
 import java.util.List;
@@ -62,6 +65,7 @@ final class Catalogue {
                 new Weighted(2, new Purge()),
                 new Weighted(2, new Resubmit()),
                 new Weighted(1, new TakeSnapshot()),
+                new Weighted(1, new TakeBackup()),
                 new Weighted(1, new Discover()),
                 new Weighted(0, new AwaitEvent()),
                 new Weighted(0, new AwaitAnswers()),
@@ -80,7 +84,8 @@ final class Catalogue {
                 new ConfigurationUpdate(),
                 new ExpiringClientCertificate(),
                 new ExpiringPeerCertificate(),
-                new JoinFromSnapshot());
+                new JoinFromSnapshot(),
+                new RestoreFromBackup());
     }
 
     static List<Check> checks() {
@@ -93,6 +98,7 @@ final class Catalogue {
                 new HistoryFollowsFromChain(),
                 new PurgedDataStaysGone(),
                 new SnapshotsMatchChain(),
+                new BackupsMatchChain(),
                 new InvalidCertificatesAreRefused(),
                 new PeersDoNotCrash());
     }

@@ -160,6 +160,15 @@ class ChecksTest {
     }
 
     @Test
+    void aBackupMustBeUsableAndHaveTheCommitHashOfItsHeight() {
+        Check check = new BackupsMatchChain();
+        accepts(check, new BackupsMatchChain.Backup(FOUNDER, 3, 4, "h3"));
+        reports("lacks blocks", check, new BackupsMatchChain.Backup(FOUNDER, 4, 3, "h2"));
+        reports("commit hash", check, new BackupsMatchChain.Backup(FOUNDER, 3, 4, "h2"));
+        reports("unusable", check, new BackupsMatchChain.Unusable(FOUNDER, "a file is missing"));
+    }
+
+    @Test
     void aClientWithAnInvalidCertificateMustGetNothing() {
         Check check = new InvalidCertificatesAreRefused();
         accepts(check, new Lockout(FOUNDER, "expired", 3, 2, List.of()));

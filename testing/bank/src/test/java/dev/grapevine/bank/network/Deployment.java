@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Deploys the chaincodes with {@code grapevine chaincode deploy}. */
 final class Deployment {
@@ -29,6 +31,7 @@ final class Deployment {
 
     private final Path collections;
     private final Path indexes;
+    private final Map<String, String> packageIds = new ConcurrentHashMap<>();
 
     Deployment(Path directory) throws IOException {
         this.collections = Files.writeString(directory.resolve("collections.json"), COLLECTIONS);
@@ -63,8 +66,13 @@ final class Deployment {
             words.add("--collections=" + collections);
             words.add("--indexes=" + indexes);
         }
-        String packageId = Await.result("deploying " + chaincode + " on " + peer, () -> run(words));
-        Await.success("starting " + chaincode + " for " + peer, () -> peer.serve(chaincode, packageId));
+        packageIds.put(chaincode, Await.result("deploying " + chaincode + " on " + peer, () -> run(words)));
+        serve(chaincode, peer);
+    }
+
+    /** Starts the service of a chaincode that a peer has installed. */
+    void serve(String chaincode, Peer peer) {
+        Await.success("starting " + chaincode + " for " + peer, () -> peer.serve(chaincode, packageIds.get(chaincode)));
     }
 
     private static String run(List<String> words) throws IOException {

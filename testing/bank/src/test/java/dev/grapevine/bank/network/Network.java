@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One channel with two organisations. Each has a founder, which is a peer that has joined from the genesis block and stays. Further peers join
- * from snapshots during the run, and are retired again.
+ * from snapshots or start on backups during the run, and are retired again.
  */
 public final class Network implements AutoCloseable {
     public static final ChannelId CHANNEL = new ChannelId("bank");
@@ -103,6 +103,22 @@ public final class Network implements AutoCloseable {
         peer.awaitStarted();
         Deployment.CHAINCODES.forEach(chaincode -> deployment.deploy(chaincode, founder, peer));
         join(peer, client -> client.joinWithSnapshot(snapshot.toString()));
+    }
+
+    /** Adds a peer with a new identity, which starts on another peer's newest backup. Nothing is installed on it, and it joins no channel. */
+    public synchronized void addRestoredPeer(Peer original, boolean leader) throws IOException {
+        Peer peer = new Peer(this, "restored" + ++joiners, original.organisation());
+        launched.add(peer);
+        try {
+            original.backups().restoreInto(peer.dataDirectory());
+        } catch (IOException e) {
+            throw new AssertionError("the backup of " + original + " cannot be restored", e);
+        }
+        peer.launch(launched.get(organisations.indexOf(original.organisation())), leader);
+        peer.awaitStarted();
+        Deployment.CHAINCODES.forEach(chaincode -> deployment.serve(chaincode, peer));
+        peer.listen();
+        joined.add(peer);
     }
 
     /** Retires all joiners but the newest. Their chains are read once more for the checks. */

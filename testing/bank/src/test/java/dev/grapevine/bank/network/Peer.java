@@ -90,6 +90,7 @@ public final class Peer implements AutoCloseable {
     private final Client client;
     private final Listeners listeners = new Listeners(this);
     private final Snapshots snapshots = new Snapshots(this);
+    private final Backups backups = new Backups(this);
     private volatile @Nullable PeerProcess process;
     private volatile PeerId id;
 
@@ -290,6 +291,10 @@ public final class Peer implements AutoCloseable {
 
     public Snapshots snapshots() {
         return snapshots;
+    }
+
+    public Backups backups() {
+        return backups;
     }
 
     public ChaincodeService chaincode(String chaincode) {
