@@ -103,8 +103,12 @@ public final class BuilderLauncher implements Launcher {
 
     /** False if no builder accepts the package. */
     private boolean buildAnew(ChaincodePackage source, KeptBuild kept) throws IOException, InterruptedException {
-        List<ExternalBuilder> present =
-                builders.stream().filter(builder -> builder.has("detect")).toList();
+        boolean isService = source.type().equals(ChaincodePackage.SERVICE);
+        List<ExternalBuilder> present = builders.stream()
+                // On a Go peer, the builders after Fabric's own never see a service.
+                .takeWhile(builder -> !(isService && builder.isBuiltIn()))
+                .filter(builder -> builder.has("detect"))
+                .toList();
         if (present.isEmpty()) {
             return false;
         }

@@ -25,7 +25,13 @@ public record ExternalBuilder(String name, Path path, List<String> propagateEnvi
         return path.resolve("bin").resolve(name).toAbsolutePath();
     }
 
-    boolean has(String program) {
+    /** Whether this is Fabric's builder for services without its programs, as in Grapevine's image. The built-in launcher takes its place. */
+    public boolean isBuiltIn() {
+        return path.endsWith("ccaas_builder") && !has("detect");
+    }
+
+    /** Whether a program such as {@code detect} exists and is executable. */
+    public boolean has(String program) {
         return Files.isRegularFile(program(program)) && Files.isExecutable(program(program));
     }
 

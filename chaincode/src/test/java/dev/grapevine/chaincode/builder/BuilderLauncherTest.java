@@ -86,6 +86,19 @@ class BuilderLauncherTest extends BuilderFixture {
     }
 
     @Test
+    void theBuiltInLauncherHasThePlaceOfFabricsBuilderForServices() throws IOException {
+        host.install(
+                peer(
+                        new ExternalBuilder("ccaas", builders.directory().resolve("ccaas_builder"), List.of()),
+                        builders.add("greedy", "detect", "", "build", "")),
+                new TestArchive()
+                        .file("connection.json", "{\"address\": \"a:1\"}")
+                        .asPackage("ccaas", "service"));
+
+        assertThat(list(builds)).isEmpty();
+    }
+
+    @Test
     void programsGetOnlyTheUsualVariablesAndThoseThatArePropagated() throws IOException {
         host.environment.putAll(Map.of("TMPDIR", "/t", "HOME", "/h", "WANTED", "yes", "SECRET", "no"));
         Path path = builders.add("mine", "detect", "", "build", "env >\"$NOTES/env\"")
