@@ -3,6 +3,7 @@ package dev.grapevine.docker;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,11 @@ public record DockerSettings(
                     false,
                     false);
         }
+    }
+
+    /** Calls the engine once, and throws if it does not respond. */
+    public void ping() throws IOException {
+        new Engine(endpoint, tls).prefix();
     }
 
     @Override

@@ -239,7 +239,8 @@ final class Engine {
         return exchange(method, prefix() + path, body, false, timeout);
     }
 
-    private String prefix() throws IOException {
+    /** Asks the engine for its API version, unless that is known. */
+    String prefix() throws IOException {
         String known = prefix;
         if (known == null) {
             try (Exchange ping = exchange("HEAD", "/_ping", null, false, BRIEF)) {

@@ -5,6 +5,7 @@ import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.takeover.GoPeerLock;
+import dev.grapevine.ledger.takeover.GoPeerSurvey;
 import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
@@ -206,6 +207,11 @@ public final class StoppedPeer {
         }
         ChannelId channel = new ChannelId(name);
         return ledgers.contains(channel) || takeover.offers(channel) ? Optional.of(channel) : Optional.empty();
+    }
+
+    /** Whether the Go peer's ledgers have the data format of Fabric v1, which only a Go peer can upgrade. */
+    public boolean hasFormatOfV1() throws IOException {
+        return GoPeerSurvey.hasFormatOfV1(takeover.folder());
     }
 
     private ChannelId existing(String name, String context) throws IOException {

@@ -90,6 +90,17 @@ class StoppedPeerTest {
     }
 
     @Test
+    void doesNotCallADirectoryOfFabricV1UpToDate() throws IOException {
+        StoppedPeer.change(options(), peer -> assertThat(peer.hasFormatOfV1()).isFalse());
+
+        // This database has keys, but none for the format, like the list of ledgers in Fabric v1.
+        Files.move(data.resolve("ledgersData/ledgerProvider"), folder.resolve("aside"));
+        Files.move(data.resolve("ledgersData/configHistory"), data.resolve("ledgersData/ledgerProvider"));
+
+        StoppedPeer.change(options(), peer -> assertThat(peer.hasFormatOfV1()).isTrue());
+    }
+
+    @Test
     void aPausedOrLeftChannelIsAbsentUntilItIsResumed() throws IOException {
         Block genesis;
         change(peer -> peer.pause("lab"));

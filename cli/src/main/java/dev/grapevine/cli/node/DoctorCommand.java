@@ -4,14 +4,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
+import dev.grapevine.cli.node.takeover.TakeoverCheck;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.doctor.Doctor;
 import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.peer.config.GoPeerSettings;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Says why others do not see a peer. */
+/** Says why others do not see a peer, or whether Grapevine can replace a Go peer. */
 @Command(
         name = "doctor",
         description = {
@@ -28,6 +31,8 @@ import picocli.CommandLine.Option;
                     + " the peer is running.",
             "It calls the bootstrap peers as the peer would. Grapevine bootstrap peers also try to"
                     + " reach the peer at its advertised addresses.",
+            "With a Go peer's configuration and data directory, it lists every obstacle to replacing that"
+                    + " peer instead. It changes nothing, and the Go peer may keep running.",
             "The exit code is 1 if something is wrong."
         },
         mixinStandardHelpOptions = true)
@@ -38,21 +43,39 @@ public final class DoctorCommand implements Callable<Integer> {
             description = "The peer's core.yaml; by default the one in FABRIC_CFG_PATH or the current directory.")
     private @Nullable Path file;
 
+    @Option(
+            names = "--takeover",
+            arity = "0..1",
+            paramLabel = "true|false",
+            description = "Check whether Grapevine can replace the Go peer. This is the default if only a Go peer has"
+                    + " used the data directory.")
+    private @Nullable Boolean takeover;
+
     @Mixin
     private Output output;
 
     @Override
     public Integer call() {
-        ExaminedPeer peer = ExaminedPeer.of(NodeCommand.coreYaml(file), System.getenv());
+        List<Finding> findings = findings(NodeCommand.coreYaml(file));
+        output.print(
+                json(findings),
+                findings.stream().map(Finding::text).collect(Collectors.joining(System.lineSeparator())));
+        return isWell(findings) ? 0 : 1;
+    }
+
+    private List<Finding> findings(Path coreYaml) {
+        Map<String, String> variables = ExaminedPeer.ownVariables(coreYaml, System.getenv());
+        TakeoverCheck check = new TakeoverCheck(NodeCommand.read(coreYaml, variables, GoPeerSettings::read), variables);
+        if (takeover == null ? check.isDue() : takeover) {
+            return output.during(check::progress, check::run);
+        }
+        ExaminedPeer peer = ExaminedPeer.of(coreYaml, System.getenv());
         try (NodeResources resources = NodeResources.create(1, 1)) {
             List<Finding> findings = new ArrayList<>(peer.findings());
             findings.addAll(output.during(
                     () -> "calling the peer and its bootstrap peers",
                     () -> examine(peer.configuration().node(), resources)));
-            output.print(
-                    json(findings),
-                    findings.stream().map(Finding::text).collect(Collectors.joining(System.lineSeparator())));
-            return isWell(findings) ? 0 : 1;
+            return findings;
         }
     }
 

@@ -33,13 +33,20 @@ record ExaminedPeer(PeerConfiguration configuration, List<String> ofCaller) {
     }
 
     static ExaminedPeer of(Path file, Map<String, String> environment) {
-        if (!isOfCaller(file, environment.getOrDefault(MSP_FOLDER, ""))) {
-            return new ExaminedPeer(NodeCommand.read(file, environment), List.of());
-        }
-        Map<String, String> own = new TreeMap<>(environment);
-        List<String> leftOut =
-                SHARED.stream().filter(name -> own.remove(name) != null).toList();
+        Map<String, String> own = ownVariables(file, environment);
+        List<String> leftOut = SHARED.stream()
+                .filter(name -> environment.containsKey(name) && !own.containsKey(name))
+                .toList();
         return new ExaminedPeer(NodeCommand.read(file, own), leftOut);
+    }
+
+    /** The environment without the variables that describe a caller. */
+    static Map<String, String> ownVariables(Path file, Map<String, String> environment) {
+        Map<String, String> own = new TreeMap<>(environment);
+        if (isOfCaller(file, environment.getOrDefault(MSP_FOLDER, ""))) {
+            SHARED.forEach(own::remove);
+        }
+        return own;
     }
 
     /** Commands find a relative path in the current folder, a peer in that of its configuration. */

@@ -83,7 +83,10 @@ final class PeerNodeCommands implements Runnable {
     @Command(name = "upgrade-dbs", description = "Report that no upgrade is required; a start upgrades the directory.")
     void upgrade() {
         change(peer -> {
-            throw new CommandFailure("the data format is already up to date. No upgrade is required");
+            throw new CommandFailure(
+                    peer.hasFormatOfV1()
+                            ? "the ledgers have the data format of Fabric v1, which only Fabric's own peer can upgrade"
+                            : "the data format is already up to date. No upgrade is required");
         });
     }
 

@@ -79,7 +79,7 @@ public final class Snapshot {
         });
     }
 
-    void publicState(Visitor<StateRecord> visitor) throws IOException {
+    public void publicState(Visitor<StateRecord> visitor) throws IOException {
         state(SnapshotWriter.PUBLIC_STATE, true, visitor);
     }
 

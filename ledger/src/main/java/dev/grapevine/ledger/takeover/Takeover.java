@@ -165,7 +165,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
         }
     }
 
-    private static Optional<Block> genesis(GoPeerFolder goPeer, ChannelId channel) throws IOException {
+    static Optional<Block> genesis(GoPeerFolder goPeer, ChannelId channel) throws IOException {
         try (BlockFiles blocks = goPeer.blocks(channel, 0)) {
             return blocks.next().filter(block -> block.getHeader().getNumber() == 0);
         }
@@ -177,7 +177,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
             ledgers.create(channel, genesis.get().toByteString());
             return;
         }
-        Path newest = newestSnapshot(channel)
+        Path newest = newestSnapshot(snapshots, channel)
                 .orElseThrow(
                         () -> new IOException(
                                 "it has no genesis block, as after joining from a snapshot. Take a snapshot on the Go"
@@ -185,7 +185,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
         ledgers.create(Snapshot.open(newest), validation);
     }
 
-    private Optional<Path> newestSnapshot(ChannelId channel) throws IOException {
+    static Optional<Path> newestSnapshot(Path snapshots, ChannelId channel) throws IOException {
         Path completed = snapshots.resolve("completed").resolve(channel.name());
         if (!Files.isDirectory(completed)) {
             return Optional.empty();

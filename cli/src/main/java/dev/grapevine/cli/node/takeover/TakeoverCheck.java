@@ -1,0 +1,165 @@
+package dev.grapevine.cli.node.takeover;
+
+import dev.grapevine.ledger.rocks.RocksLibrary;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.takeover.GoPeerSurvey;
+import dev.grapevine.node.NodeOptions;
+import dev.grapevine.node.config.Settings;
+import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.peer.config.GoPeerSettings;
+import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.proto.Printable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Lists every obstacle to running {@code peer node start} with a Go peer's configuration and directory. No obstacle hides another, nothing is
+ * written or locked, and no other peer is called, so the Go peer may be running.
+ */
+public final class TakeoverCheck {
+    /** A smaller heap limits chaincode packages and blocks to a few megabytes. */
+    private static final long SMALL_HEAP = 200L << 20;
+
+    private final GoPeerSettings goPeer;
+    private final PeerConfiguration configuration;
+    private final Map<String, String> environment;
+    private final Path directory;
+    private final List<Finding> findings = new ArrayList<>();
+    private volatile String progress = "examining the Go peer's directory";
+
+    private interface Step {
+        List<Finding> run() throws IOException;
+    }
+
+    /** @param environment the Go peer's variables */
+    public TakeoverCheck(GoPeerSettings goPeer, Map<String, String> environment) {
+        this.goPeer = goPeer;
+        this.configuration = goPeer.configuration();
+        this.environment = environment;
+        this.directory = configuration.node().fileSystemPath();
+    }
+
+    /** Whether a Go peer has used the directory, and no Grapevine peer has started there. */
+    public boolean isDue() {
+        return Files.exists(directory.resolve("ledgersData")) && !Files.exists(directory.resolve("incarnation"));
+    }
+
+    /** Describes the current step. Safe from any thread. */
+    public String progress() {
+        return progress;
+    }
+
+    /** Runs all checks, which reads every block once. */
+    public List<Finding> run() {
+        Path snapshots = configuration.services().snapshots().orElse(directory.resolve("snapshots"));
+        PackageCheck packages =
+                new PackageCheck(configuration.services().chaincode().launch(), environment);
+        checkSettings();
+        checkIdentity();
+        checkProcess();
+        step("the data directory", new DirectoryCheck(directory, snapshots)::run);
+        step(
+                "the ledgers",
+                () -> new GoPeerSurvey(directory, snapshots)
+                                .channels((channel, block) -> {
+                                    if (block % 10_000 == 0 || block == 1) {
+                                        progress = "reading channel " + channel + " at block " + block;
+                                    }
+                                })
+                                .stream()
+                                .flatMap(survey -> new ChannelCheck(survey, directory).run().stream())
+                                .toList());
+        step("the external builders", packages::builders);
+        step("the chaincode packages", () -> packages.packages(directory));
+        if (configuration.services().stateDatabase() == StateDatabase.COUCHDB) {
+            progress = "listing the indexes in CouchDB";
+            findings.addAll(new CouchDbCheck(goPeer.settings()).run(packages.indexes()));
+        }
+        if (findings.stream().noneMatch(Finding::isWrong)) {
+            findings.add(Finding.good("Grapevine can replace the Go peer of " + directory));
+        }
+        return findings;
+    }
+
+    private void step(String subject, Step step) {
+        progress = "examining " + subject;
+        try {
+            findings.addAll(step.run());
+        } catch (IOException | UncheckedIOException e) {
+            findings.add(Finding.wrong(subject + " cannot be examined: " + Printable.reason(e), "", ""));
+        }
+    }
+
+    private void checkSettings() {
+        Settings settings = goPeer.settings();
+        for (String fault : settings.faults()) {
+            findings.add(Finding.wrong(fault, keyOf(fault), "The peer refuses to start until this is corrected."));
+        }
+        for (String plugin : goPeer.plugins()) {
+            findings.add(Finding.wrong(
+                    plugin + ", and Grapevine loads no plugins",
+                    keyOf(plugin),
+                    "Grapevine would run without this handler. Keep the Go peer, or remove the entry if you do not"
+                            + " need it."));
+        }
+        settings.warnings().forEach(warning -> findings.add(Finding.note(warning, keyOf(warning), "")));
+        if (!configuration.settings().election().orgLeader()
+                && !configuration.settings().deliver().blockGossipEnabled()) {
+            findings.add(Finding.note(
+                    "this peer is no static leader, and leaders with its configuration push no blocks to other peers",
+                    "peer.deliveryclient.blockGossipEnabled",
+                    "Set peer.deliveryclient.blockGossipEnabled to true, as it is in the image of Fabric v2.5."));
+        }
+        String format = environment.getOrDefault("FABRIC_LOGGING_FORMAT", "");
+        if (!format.isEmpty() && !format.equals("json")) {
+            findings.add(Finding.note(
+                    "FABRIC_LOGGING_FORMAT is ignored unless it is json", "", "Adapt the tools that parse the log."));
+        }
+    }
+
+    /** A message about a key begins with that key. */
+    private static String keyOf(String message) {
+        String word = message.split(" ", 2)[0];
+        return word.matches("\\w+(\\.\\w+)+") ? word : "";
+    }
+
+    private void checkIdentity() {
+        try {
+            NodeOptions.of(configuration.node()).certificates().stream()
+                    .filter(certificate -> certificate.hasExpired(Instant.now()))
+                    .forEach(certificate -> findings.add(Finding.wrong(
+                            "the " + certificate.use() + " certificate expired at " + certificate.notAfter(),
+                            "",
+                            "Renew it.")));
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            findings.add(Finding.wrong(
+                    "the peer's identity or TLS files cannot be used: " + Printable.reason(e),
+                    "peer.mspConfigPath",
+                    "The peer refuses to start until this is corrected."));
+        }
+    }
+
+    private void checkProcess() {
+        try {
+            RocksLibrary.load();
+        } catch (RuntimeException | LinkageError e) {
+            findings.add(Finding.wrong(
+                    "RocksDB's native library cannot be loaded: " + Printable.reason(e),
+                    "",
+                    System.getProperty("java.io.tmpdir") + " must be writable and not mounted noexec."));
+        }
+        long heap = Runtime.getRuntime().maxMemory();
+        if (heap < SMALL_HEAP) {
+            findings.add(Finding.note(
+                    "the heap is limited to " + (heap >> 20) + " MiB, which is enough only for a light load",
+                    "",
+                    "Give the peer at least 1 GiB of memory."));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Checks beforehand whether Grapevine can replace a Go peer, for {@code grapevine doctor}. */
+@NullMarked
+package dev.grapevine.cli.node.takeover;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,80 @@
+package dev.grapevine.ledger.takeover;
+
+import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.takeover.GoPeerFolder.Status;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ObjLongConsumer;
+import org.hyperledger.fabric.protos.common.Block;
+
+/**
+ * Reads a Go peer's directory as a {@link Takeover} would, but writes and locks nothing, so the Go peer may be running.
+ *
+ * @param folder the {@code peer.fileSystemPath}
+ * @param snapshots the {@code ledger.snapshots.rootDir}
+ */
+public record GoPeerSurvey(Path folder, Path snapshots) {
+    /** Whether the directory is of Fabric v1. Since v2.0, the database that lists the ledgers has a key for the format. */
+    public static boolean hasFormatOfV1(Path folder) throws IOException {
+        Set<String> keys = new HashSet<>();
+        LevelDbFiles.read(
+                folder.resolve("ledgersData/ledgerProvider"),
+                entry -> keys.add(entry.key().toStringUtf8()));
+        return !keys.isEmpty() && !keys.contains("f");
+    }
+
+    /**
+     * Reads all blocks of the channels that the Go peer has completely joined.
+     *
+     * @param progress gets the channel and the number of each block
+     * @throws IOException if the channels cannot be listed
+     */
+    public List<ChannelSurvey> channels(ObjLongConsumer<ChannelId> progress) throws IOException {
+        GoPeerFolder goPeer = new GoPeerFolder(folder);
+        List<ChannelSurvey> surveys = new ArrayList<>();
+        for (ChannelId channel : goPeer.channels()) {
+            Status status = goPeer.status(channel);
+            if (status != Status.INCOMPLETE) {
+                surveys.add(survey(goPeer, channel, status == Status.PAUSED, progress));
+            }
+        }
+        return surveys;
+    }
+
+    private ChannelSurvey survey(
+            GoPeerFolder goPeer, ChannelId channel, boolean paused, ObjLongConsumer<ChannelId> progress) {
+        ChainReview review = new ChainReview(channel);
+        try {
+            begin(goPeer, channel, review);
+        } catch (IOException e) {
+            return review.result(paused, Optional.of(Printable.reason(e)), Optional.empty());
+        }
+        try (BlockFiles blocks = goPeer.blocks(channel, review.height())) {
+            for (Optional<Block> next = blocks.next(); next.isPresent(); next = blocks.next()) {
+                progress.accept(channel, review.height());
+                review.add(next.get());
+            }
+            return review.result(paused, Optional.empty(), Optional.empty());
+        } catch (IOException e) {
+            return review.result(paused, Optional.empty(), Optional.of(Printable.reason(e)));
+        }
+    }
+
+    private void begin(GoPeerFolder goPeer, ChannelId channel, ChainReview review) throws IOException {
+        Optional<Block> genesis = Takeover.genesis(goPeer, channel);
+        if (genesis.isPresent()) {
+            review.add(genesis.get());
+        } else {
+            review.start(Snapshot.open(Takeover.newestSnapshot(snapshots, channel)
+                    .orElseThrow(() -> new IOException("it has no genesis block, as after joining from a snapshot,"
+                            + " and " + snapshots + " has no snapshot of it"))));
+        }
+    }
+}
