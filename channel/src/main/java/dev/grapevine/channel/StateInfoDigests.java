@@ -12,6 +12,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.StateInfoDigest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class StateInfoDigests {
     /** Others in an answer, for their heights, which no longer come from afar by themselves. */
     private static final int HEIGHTS = 8;
+    /** After this time without a block, no later announcement will repair a lost one. */
+    private static final Duration IDLE = Duration.ofSeconds(10);
 
     private final NodePorts ports;
     private final ChannelId channel;
@@ -101,7 +104,24 @@ final class StateInfoDigests {
                     peer -> !peer.equals(asking) && !differs.test(peer),
                     ports.scheduler().random()));
         }
+        PkiId self = ports.self().pkiId();
+        if (isOwnShared(ours) && !told.contains(self) && hasMissedOurHeight(asking)) {
+            told.add(self);
+        }
         return told.stream().map(cache::message).flatMap(Optional::stream).toList();
+    }
+
+    /** A peer that was dead to us while we published our last height never hears it otherwise, until the next block comes. */
+    private boolean hasMissedOurHeight(PkiId asking) {
+        long theirs = cache.of(asking)
+                .map(info -> info.getProperties().getLedgerHeight())
+                .orElse(Long.MAX_VALUE);
+        // The sequence number of our state info is the wall time of its last change.
+        return cache.of(ports.self().pkiId())
+                .filter(own -> Long.compareUnsigned(own.getProperties().getLedgerHeight(), theirs) > 0)
+                .filter(own ->
+                        ports.scheduler().wallNanos() - own.getTimestamp().getSeqNum() > IDLE.toNanos())
+                .isPresent();
     }
 
     private List<PkiId> differing(boolean ours, Predicate<PkiId> differs) {
