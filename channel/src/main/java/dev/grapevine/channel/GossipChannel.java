@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
+import org.hyperledger.fabric.protos.gossip.Properties;
 
 /**
  * Gossip in one joined channel: blocks pushed and pulled, state info published and exchanged, who is in it, leadership
@@ -226,10 +227,15 @@ public final class GossipChannel {
 
     /**
      * Our current state info, published or not, for service discovery (Fabric's SelfChannelInfo). The message stays the same until its content
-     * changes.
+     * changes. With a remote key it lags behind {@link #ownProperties} until that key has signed, and is empty before the first signature.
      */
-    public SignedGossipMessage ownStateInfo() {
+    public Optional<SignedGossipMessage> ownStateInfo() {
         return own.current();
+    }
+
+    /** Our current height and chaincodes. */
+    public Properties ownProperties() {
+        return own.properties();
     }
 
     /** The state-info message held of a peer, or our own; empty before the first. */
@@ -287,6 +293,7 @@ public final class GossipChannel {
 
     void stop() {
         periodic.stop();
+        own.stop();
         earlyStateInfo.stop();
         blockPull.stop();
         missed.stop();

@@ -5,7 +5,10 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.FirstBlock;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
+import dev.grapevine.proto.time.Pending;
+import dev.grapevine.proto.time.SigningQueue;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -21,6 +24,7 @@ final class StateInfoPublisher {
     private final NodePorts ports;
     private final ChannelId channel;
     private final Consumer<SignedGossipMessage> publish;
+    private final SigningQueue signing;
     private final long incarnation;
     private long sequence;
     private long first;
@@ -29,7 +33,9 @@ final class StateInfoPublisher {
     private boolean left;
     private boolean dirty = true;
     /** Says what is so now; none since the last change. */
-    private @Nullable SignedGossipMessage latest;
+    private @Nullable Pending<SignedGossipMessage> latest;
+
+    private @Nullable SignedGossipMessage lastSigned;
 
     /**
      * @param incarnation larger than any that this peer used in this channel before
@@ -41,6 +47,8 @@ final class StateInfoPublisher {
         this.publish = publish;
         this.incarnation = incarnation;
         this.sequence = incarnation;
+        this.signing = new SigningQueue(ports.scheduler(), ports.self());
+        signAhead();
     }
 
     /** Sets the number of the first block that we have. */
@@ -81,15 +89,37 @@ final class StateInfoPublisher {
     void tick() {
         if (dirty && !ports.membership().alive().isEmpty()) {
             publish();
+        } else {
+            signAhead();
         }
     }
 
-    /** Returns the message that we would publish now. The message is signed once for every change, published or not. */
-    SignedGossipMessage current() {
-        if (latest == null) {
-            latest = signed();
+    /** Service discovery does not wait for a remote key, so the message must be signed before a client asks. */
+    private void signAhead() {
+        if (ports.self().remoteKey().isPresent()) {
+            latest();
+        }
+    }
+
+    /**
+     * Returns the message that we would publish now or, while a remote key is signing that, its predecessor. A message is signed once for every
+     * change, published or not.
+     */
+    Optional<SignedGossipMessage> current() {
+        latest();
+        return Optional.ofNullable(lastSigned);
+    }
+
+    private Pending<SignedGossipMessage> latest() {
+        if (latest == null || latest.hasFailed()) {
+            latest = signing.sign(message());
+            latest.then(signed -> lastSigned = signed);
         }
         return latest;
+    }
+
+    void stop() {
+        signing.clear();
     }
 
     private void change() {
@@ -101,24 +131,27 @@ final class StateInfoPublisher {
 
     private void publish() {
         dirty = false;
-        publish.accept(current());
+        latest().then(publish, failure -> dirty = true);
     }
 
-    private SignedGossipMessage signed() {
+    Properties properties() {
         Properties.Builder properties = Properties.newBuilder()
                 .setLedgerHeight(height)
                 .setLeftChannel(left)
                 .addAllChaincodes(chaincodes);
+        return FirstBlock.put(properties, first).build();
+    }
+
+    private GossipMessage message() {
         StateInfo info = StateInfo.newBuilder()
                 .setTimestamp(new Timestamp(incarnation, sequence).toWire())
                 .setPkiId(ports.self().pkiId().bytes())
                 .setChannelMAC(channel.mac(ports.self().pkiId()))
-                .setProperties(FirstBlock.put(properties, first))
+                .setProperties(properties())
                 .build();
-        GossipMessage message = GossipMessage.newBuilder()
+        return GossipMessage.newBuilder()
                 .setTag(GossipMessage.Tag.CHAN_OR_ORG)
                 .setStateInfo(info)
                 .build();
-        return SignedGossipMessage.signed(message, ports.self());
     }
 }

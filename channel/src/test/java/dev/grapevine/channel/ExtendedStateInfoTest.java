@@ -146,7 +146,8 @@ class ExtendedStateInfoTest extends StateInfoFixture {
         network.acquaint();
         network.runFor(Duration.ofSeconds(10));
         peers.get(0).channel(CHANNEL).updateLedgerHeight(7);
-        SignedGossipMessage height = peers.get(0).channel(CHANNEL).ownStateInfo();
+        SignedGossipMessage height =
+                peers.get(0).channel(CHANNEL).ownStateInfo().orElseThrow();
 
         peers.get(5).receive(height, plain);
         network.runFor(Duration.ofMillis(100));

@@ -20,16 +20,17 @@ class StateInfoExchangeTest extends StateInfoFixture {
         FakePeer peer = joined(ORG1, "a");
         peer.channel(CHANNEL).updateLedgerHeight(7);
 
-        SignedGossipMessage own = peer.channel(CHANNEL).ownStateInfo();
+        SignedGossipMessage own = peer.channel(CHANNEL).ownStateInfo().orElseThrow();
 
         assertThat(StateInfoCache.subject(own)).isEqualTo(peer.id());
         assertThat(own.message().getStateInfo().getProperties().getLedgerHeight())
                 .isEqualTo(7);
-        assertThat(peer.channel(CHANNEL).ownStateInfo()).isSameAs(own);
+        assertThat(peer.channel(CHANNEL).ownStateInfo().orElseThrow()).isSameAs(own);
         assertThat(peer.channel(CHANNEL).stateInfoOf(peer.id())).isEmpty();
         peer.channel(CHANNEL).updateLedgerHeight(8);
         assertThat(peer.channel(CHANNEL)
                         .ownStateInfo()
+                        .orElseThrow()
                         .message()
                         .getStateInfo()
                         .getProperties()

@@ -75,7 +75,7 @@ public final class GossipComm implements Comm {
         this.sendBudget = new SendBudget(memory);
         Handshake.Terms terms = new Handshake.Terms(
                 this.self,
-                new OwnIntroduction(self, config.extensions()),
+                new OwnIntroduction(self, scheduler, config.extensions()),
                 identities,
                 scheduler,
                 workers,

@@ -80,8 +80,14 @@ final class Handshake implements FrameStream.Listener {
         deadline.set(
                 timeout, () -> fail(TIMED_OUT, "the handshake was not completed within " + timeout.toMillis() + " ms"));
         stream.listen(this);
-        stream.send(terms.introduction.message(stream.localTlsHash(), probe).wire());
-        stream.request(1);
+        // The other side's introduction is read only afterwards, so that ours is the first frame. Without a signature,
+        // the deadline ends the stream.
+        terms.introduction.message(stream.localTlsHash(), probe).then(ours -> {
+            if (!over) {
+                stream.send(ours.wire());
+                stream.request(1);
+            }
+        });
     }
 
     @Override

@@ -4,6 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.time.Pending;
+import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.proto.time.SigningQueue;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.hyperledger.fabric.protos.gossip.ConnEstablish;
@@ -17,34 +20,35 @@ final class OwnIntroduction {
     private static final int KEPT = 8;
 
     private final SigningIdentity self;
+    private final SigningQueue signing;
     private final boolean extensions;
-    private final Map<Kind, SignedGossipMessage> signed = new LinkedHashMap<>();
+    private final Map<Kind, Pending<SignedGossipMessage>> signed = new LinkedHashMap<>();
 
     private record Kind(ByteString tlsHash, boolean probe) {}
 
-    OwnIntroduction(SigningIdentity self, boolean extensions) {
+    OwnIntroduction(SigningIdentity self, Scheduler loop, boolean extensions) {
+        this.signing = new SigningQueue(loop, self);
         this.self = self;
         this.extensions = extensions;
     }
 
-    SignedGossipMessage message(ByteString tlsHash, boolean probe) {
+    Pending<SignedGossipMessage> message(ByteString tlsHash, boolean probe) {
+        signed.values().removeIf(Pending::hasFailed);
         if (signed.size() >= KEPT) {
             signed.clear();
         }
         return signed.computeIfAbsent(new Kind(tlsHash, probe), this::sign);
     }
 
-    private SignedGossipMessage sign(Kind kind) {
+    private Pending<SignedGossipMessage> sign(Kind kind) {
         ConnEstablish.Builder conn = ConnEstablish.newBuilder()
                 .setPkiId(self.pkiId().bytes())
                 .setIdentity(self.serialized())
                 .setTlsCertHash(kind.tlsHash)
                 .setProbe(kind.probe);
-        return SignedGossipMessage.signed(
-                GossipMessage.newBuilder()
-                        .setTag(GossipMessage.Tag.EMPTY)
-                        .setConn(extensions ? Capability.mark(conn) : conn)
-                        .build(),
-                self);
+        return signing.sign(GossipMessage.newBuilder()
+                .setTag(GossipMessage.Tag.EMPTY)
+                .setConn(extensions ? Capability.mark(conn) : conn)
+                .build());
     }
 }

@@ -90,9 +90,9 @@ class ProbeTest {
         SigningIdentity identity = ModelledCrypto.identity(World.ORG1, "odd");
         odd.transport.start(stream -> {
             odd.attach(stream);
-            stream.send(new OwnIntroduction(identity, false)
+            new OwnIntroduction(identity, odd.loop, false)
                     .message(odd.transport.tlsCertificateHash(), true)
-                    .wire());
+                    .then(message -> stream.send(message.wire()));
         });
 
         deepProbe(new RemotePeer("odd:9999", null));

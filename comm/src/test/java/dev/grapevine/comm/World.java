@@ -108,9 +108,9 @@ final class World {
         /** Dials and shakes hands properly. */
         FrameStream linkWith(Node node, SigningIdentity as) {
             FrameStream stream = dial(node);
-            stream.send(new OwnIntroduction(as, false)
+            new OwnIntroduction(as, loop, false)
                     .message(transport.tlsCertificateHash(), false)
-                    .wire());
+                    .then(message -> stream.send(message.wire()));
             run(Duration.ofMillis(100));
             stream.authenticated();
             return stream;

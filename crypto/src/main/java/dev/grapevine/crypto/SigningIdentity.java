@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PayloadSigner;
 import dev.grapevine.proto.PkiId;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.Payload;
@@ -20,6 +21,13 @@ public interface SigningIdentity extends PayloadSigner {
     /** As {@link #sign}; may remember the signature, so that validation need not verify it when it comes back in a block. */
     default ByteString endorse(ByteString payload) {
         return sign(payload);
+    }
+
+    /** As {@link #endorse}, without waiting for a remote key. */
+    default CompletableFuture<ByteString> endorseAsync(ByteString payload) {
+        return remoteKey()
+                .map(key -> key.sign(payload, false))
+                .orElseGet(() -> CompletableFuture.completedFuture(endorse(payload)));
     }
 
     /** An envelope of the ordering service's kind, signed by this identity. */

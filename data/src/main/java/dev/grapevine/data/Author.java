@@ -8,6 +8,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.DataContent;
 import dev.grapevine.proto.extension.DataEntry;
+import dev.grapevine.proto.time.Pending;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class Author {
         clock.seen(entry.version());
     }
 
-    Verdict<Entry> write(Statement statement) {
+    Pending<Verdict<Entry>> write(Statement statement) {
         Instant now = ports.scheduler().wallTime();
         DataContent.Builder content = DataContent.newBuilder()
                 .setScope(scope.name())
@@ -73,35 +74,42 @@ final class Author {
         return one.isBefore(other) ? one : other;
     }
 
-    private Verdict<Entry> sign(DataContent.Builder content, Instant end, Instant now) {
+    private Pending<Verdict<Entry>> sign(DataContent.Builder content, Instant end, Instant now) {
         Optional<ValidIdentity> identity = ports.peers().identityOf(self.pkiId());
         if (identity.isEmpty() || identity.get().notAfter().isBefore(now)) {
-            return Verdict.rejected("expired-identity", "this node's certificate is no longer valid");
+            return Pending.ready(
+                    ports.scheduler(),
+                    Verdict.rejected("expired-identity", "this node's certificate is no longer valid"));
         }
         DataContent ended = content.setEnd(
                         earlier(end, identity.get().notAfter()).toEpochMilli())
                 .build();
         Optional<Rejection> fault = intake.faultOf(ended, now);
         if (fault.isPresent()) {
-            return Verdict.rejected(fault.get());
+            return Pending.ready(ports.scheduler(), Verdict.rejected(fault.get()));
         }
         ByteString bytes = ended.toByteString();
+        return Pending.of(ports.scheduler(), self.signAsync(UnverifiedEntry.signedBytes(bytes)))
+                .map(signature -> check(bytes, signature, identity.get()));
+    }
+
+    private Verdict<Entry> check(ByteString content, ByteString signature, ValidIdentity identity) {
         UnverifiedEntry claim = UnverifiedEntry.of(DataEntry.newBuilder()
-                        .setContent(bytes)
-                        .setSignature(self.sign(UnverifiedEntry.signedBytes(bytes)))
+                        .setContent(content)
+                        .setSignature(signature)
                         .build())
                 .value();
-        return intake.faultOf(claim, identity.get(), ports.crypto())
+        return intake.faultOf(claim, identity, ports.crypto())
                 .or(() -> store.lackOfRoom(claim, 1))
                 .<Verdict<Entry>>map(Verdict::rejected)
-                .orElseGet(() -> Verdict.accepted(new Entry(claim, identity.get())));
+                .orElseGet(() -> Verdict.accepted(new Entry(claim, identity)));
     }
 
     /** Entries of ours, and those that we inherit, that would end soon although they are still true: with a later end, some at a time. */
-    List<Entry> renewed() {
+    List<Pending<Verdict<Entry>>> renewed() {
         Instant now = ports.scheduler().wallTime();
         Successors heirs = new Successors(scope, ports);
-        List<Entry> renewed = new ArrayList<>();
+        List<Pending<Verdict<Entry>>> renewed = new ArrayList<>();
         for (Entry entry : store.endingBefore(now.plus(lifetime.dividedBy(PARTS_OF_A_LIFE)))) {
             if (isToStay(entry, now)
                     && renewed.size() < RENEWED_AT_ONCE
@@ -112,10 +120,18 @@ final class Author {
                     content.setWriter(self.pkiId().bytes()).setOrigin(entry.origin());
                     adopted.increment();
                 }
-                sign(content, end, now).accepted().ifPresent(renewed::add);
+                Pending<Verdict<Entry>> signed = sign(content, end, now);
+                if (!isRefused(signed)) {
+                    renewed.add(signed);
+                }
             }
         }
         return renewed;
+    }
+
+    /** Entries that are refused at once must not use up the turn of the others. */
+    private static boolean isRefused(Pending<Verdict<Entry>> signed) {
+        return signed.result().filter(verdict -> !verdict.isAccepted()).isPresent();
     }
 
     private boolean isOurs(Entry entry) {

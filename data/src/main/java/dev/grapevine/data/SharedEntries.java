@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -91,11 +92,13 @@ public final class SharedEntries {
      * Says something to all members of a scope; or gives the reason why not.
      *
      * @param said makes it of what is there
+     * @return completes on the loop, and before this method returns unless the key is remote
      */
-    public Verdict<Entry> write(Scope scope, Function<EntryStore, Statement> said) {
+    public CompletableFuture<Verdict<Entry>> write(Scope scope, Function<EntryStore, Statement> said) {
         SharedScope shared = scopes.get(scope.name());
         return shared == null
-                ? Verdict.rejected("foreign-scope", "this peer does not belong to " + scope)
+                ? CompletableFuture.completedFuture(
+                        Verdict.rejected("foreign-scope", "this peer does not belong to " + scope))
                 : shared.write(said);
     }
 

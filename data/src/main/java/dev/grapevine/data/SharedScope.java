@@ -10,6 +10,7 @@ import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.DataNames;
 import dev.grapevine.proto.extension.DataRequest;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.time.Pending;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -40,6 +42,7 @@ final class SharedScope {
     private final EntryStore store;
     private final Intake intake;
     private final Author author;
+    private final OwnWrites writes = new OwnWrites(this::spreadOwn);
     private final Spread spread;
     private final Fetcher fetcher;
     private final Repair repair;
@@ -137,6 +140,7 @@ final class SharedScope {
     }
 
     void stop() {
+        writes.stop();
         confirmations.forEach(Confirmation::stop);
         spread.stop();
         fetcher.stop();
@@ -144,18 +148,22 @@ final class SharedScope {
         memory.stop();
     }
 
-    Verdict<Entry> write(Function<EntryStore, Statement> said) {
-        store.expire(ports.scheduler().wallTime());
-        Statement statement = said.apply(store);
-        Verdict<Entry> written = author.write(statement);
-        written.accepted().ifPresent(this::spreadOwn);
-        return written;
+    CompletableFuture<Verdict<Entry>> write(Function<EntryStore, Statement> said) {
+        return writes.add(() -> {
+            store.expire(ports.scheduler().wallTime());
+            return List.of(author.write(said.apply(store)));
+        });
     }
 
     /** Signs again the own entries that would end soon, and gives refused entries another chance. */
     void renew() {
         unwanted.clear();
-        author.renewed().forEach(this::spreadOwn);
+        CompletableFuture<Verdict<Entry>> unused = writes.add(() -> {
+            List<Pending<Verdict<Entry>>> renewed = new ArrayList<>();
+            // Nobody waits for this change, so the loop must report its exceptions.
+            ports.scheduler().attempt(() -> renewed.addAll(author.renewed()));
+            return renewed;
+        });
     }
 
     private void spreadOwn(Entry entry) {

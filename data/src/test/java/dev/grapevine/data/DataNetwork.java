@@ -167,7 +167,7 @@ public final class DataNetwork {
         }
 
         Entry write(Statement statement) {
-            return data.write(Scope.EVERYBODY, store -> statement).value();
+            return data.write(Scope.EVERYBODY, store -> statement).join().value();
         }
 
         void put(String key, String value) {

@@ -121,7 +121,11 @@ class IntakeTest {
         assertThat(strict.map()).isEmpty();
         assertThat(strict.refused).extracting(Rejection::reason).contains("forbidden-writer");
         Statement own = Statement.of("map/test", "key", ByteString.EMPTY);
-        assertThat(strict.data.write(Scope.EVERYBODY, held -> own).rejection().reason())
+        assertThat(strict.data
+                        .write(Scope.EVERYBODY, held -> own)
+                        .join()
+                        .rejection()
+                        .reason())
                 .isEqualTo("forbidden-writer");
         assertThatThrownBy(() -> WriteRules.parse(List.of("map/test Org2MSP.admin")))
                 .hasMessageContaining("a rule looks like map/routes OR(");

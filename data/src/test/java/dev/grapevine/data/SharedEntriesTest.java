@@ -238,8 +238,11 @@ class SharedEntriesTest {
         network.divide(network.peers::indexOf);
         for (int round = 1; round <= 3; round++) {
             for (Peer peer : network.peers) {
-                peer.data.write(
-                        Scope.EVERYBODY, held -> CounterShares.addition(held, "counter/jobs", peer.data.session(), 10));
+                peer.data
+                        .write(
+                                Scope.EVERYBODY,
+                                held -> CounterShares.addition(held, "counter/jobs", peer.data.session(), 10))
+                        .join();
             }
             network.run(Duration.ofSeconds(1));
         }

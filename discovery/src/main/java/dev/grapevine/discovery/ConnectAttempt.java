@@ -115,7 +115,12 @@ final class ConnectAttempt {
     private void ask(ConnectionInfo found) {
         nonce = ports.scheduler().random().nextLong();
         boolean sameOrganisation = found.mspId().equals(ports.self().mspId());
-        send(requests.request(nonce, sameOrganisation), new RemotePeer(endpoint, found.pkiId()));
+        // If the request cannot be signed, the alarm of the probe starts the next attempt.
+        requests.request(nonce, sameOrganisation).then(request -> {
+            if (!over) {
+                send(request, new RemotePeer(endpoint, found.pkiId()));
+            }
+        });
     }
 
     private void send(SignedGossipMessage request, RemotePeer peer) {

@@ -104,6 +104,7 @@ public final class Discovery implements Membership {
     /** Loads the remembered peers, tries to reach them and the bootstrap peers, and begins to beat. */
     public void start() {
         running = true;
+        own.start();
         ports.comm().onRefused(failures::refused);
         ports.comm().onParted(failures::parted);
         ports.comm().onPresumedDead(failures::unreachable);
@@ -123,11 +124,17 @@ public final class Discovery implements Membership {
         connector.connectToBootstrap();
     }
 
+    /** Signs the leave message, because {@link #stop} cannot wait for a remote key. Runs {@code done} whether that succeeds or not. */
+    public void prepareToStop(Runnable done) {
+        swim.prepareFarewell(done);
+    }
+
     /** Says farewell to those who understand it, and falls silent; plain Fabric peers have no word for leaving. */
     public void stop() {
         if (running) {
             swim.stop();
             running = false;
+            own.stop();
             periodic.stop();
             connector.stop();
             snapshots.stop();
@@ -167,7 +174,7 @@ public final class Discovery implements Membership {
 
     private void heartbeat() {
         if (!table.extended().isEmpty() && own.takeNews()) {
-            swim.announce(own.pkiId(), own.next());
+            own.next().then(alive -> swim.announce(own.pkiId(), alive));
         }
         heartbeats.beat();
     }
@@ -249,7 +256,7 @@ public final class Discovery implements Membership {
             table.find(member.pkiId())
                     .ifPresent(peer -> messages.add(peer.last().message()));
         }
-        messages.add(own.current());
+        own.currentSigned().ifPresent(messages::add);
         return messages;
     }
 

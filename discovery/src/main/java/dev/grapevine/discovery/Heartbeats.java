@@ -19,13 +19,16 @@ record Heartbeats(
         Neighbourhood neighbourhood) {
     void beat() {
         if (neighbourhood.isMostlyPlain()) {
-            push.accept(own.heartbeat(), null);
+            own.heartbeat().then(heartbeat -> push.accept(heartbeat, null));
         } else if (!table.plain().isEmpty()) {
-            SignedGossipMessage heartbeat = own.heartbeat();
-            neighbourhood
-                    .toldDirectly(ports.disclosure().receiversOf(heartbeat))
-                    .forEach(peer -> ports.comm()
-                            .send(ports.disclosure().forReceiver(heartbeat, peer.pkiId()), peer.remotePeer()));
+            own.heartbeat().then(this::tellDirectly);
         }
+    }
+
+    private void tellDirectly(SignedGossipMessage heartbeat) {
+        neighbourhood
+                .toldDirectly(ports.disclosure().receiversOf(heartbeat))
+                .forEach(peer ->
+                        ports.comm().send(ports.disclosure().forReceiver(heartbeat, peer.pkiId()), peer.remotePeer()));
     }
 }

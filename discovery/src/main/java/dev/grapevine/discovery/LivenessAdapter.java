@@ -11,6 +11,8 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.time.Pending;
+import dev.grapevine.proto.time.SigningQueue;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -25,12 +27,14 @@ final class LivenessAdapter implements LivenessPorts {
     private final OwnAlive own;
     private final MembershipTable table;
     private final StatementVerifier verifier;
+    private final SigningQueue signing;
 
     LivenessAdapter(NodePorts ports, OwnAlive own, MembershipTable table) {
         this.ports = ports;
         this.own = own;
         this.table = table;
         this.verifier = new StatementVerifier(ports);
+        this.signing = new SigningQueue(ports.scheduler(), ports.self());
     }
 
     @Override
@@ -72,12 +76,12 @@ final class LivenessAdapter implements LivenessPorts {
     }
 
     @Override
-    public SignedGossipMessage sign(Extension statement) {
-        return SignedGossipMessage.signed(Extensions.message(statement).message(), ports.self());
+    public Pending<SignedGossipMessage> sign(Extension statement) {
+        return signing.sign(Extensions.message(statement).message());
     }
 
     @Override
-    public SignedGossipMessage refute() {
+    public Pending<SignedGossipMessage> refute() {
         return own.next();
     }
 
@@ -97,7 +101,7 @@ final class LivenessAdapter implements LivenessPorts {
 
     private boolean mayHearOf(PkiId subject, PkiId receiver) {
         Optional<SignedGossipMessage> alive = subject.equals(own.pkiId())
-                ? Optional.of(own.latest())
+                ? own.latestSigned()
                 : table.find(subject).map(known -> known.last().message());
         Optional<NetworkMember> member = table.find(receiver).map(KnownPeer::member);
         return alive.isPresent()

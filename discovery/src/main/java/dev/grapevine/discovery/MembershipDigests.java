@@ -113,7 +113,7 @@ final class MembershipDigests {
         Predicate<Alive> differs = alive ->
                 ours.differsAt(alive.pkiId(), theirs.get()) && !alive.pkiId().equals(sender) && mayTell(talk, alive);
         MembershipResponse.Builder living = MembershipResponse.newBuilder();
-        Stream.concat(others(), Stream.of(own.latestRead()))
+        Stream.concat(others(), own.latestRead().stream())
                 .filter(differs)
                 .limit(MAX_ITEMS)
                 .forEach(alive -> living.addAlive(ports.disclosure()
@@ -148,8 +148,10 @@ final class MembershipDigests {
             ofOthers.clear();
         }
         PartHashes others = ofOthers.computeIfAbsent(talk, this::hashesOfOthers);
-        Alive self = own.latestRead();
-        return mayTell(talk, self) ? others.with(self.pkiId(), hash(self)) : others;
+        return own.latestRead()
+                .filter(self -> mayTell(talk, self))
+                .map(self -> others.with(self.pkiId(), hash(self)))
+                .orElse(others);
     }
 
     private PartHashes hashesOfOthers(Talk talk) {

@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.time.Pending;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.MembershipRequest;
@@ -11,12 +12,12 @@ record MembershipRequests(NodePorts ports, OwnAlive own) {
     /**
      * Asks peers for the members that they know, and shows them our last heartbeat. Fabric makes a new alive message for the request,
      * which only the three asked peers then know: when we fall silent that message travels from response to response for half a minute,
-     * and every peer that it reaches takes it for a sign of life. A new message would also cost two signatures, and another check at every
+     * and every peer that it reaches takes it for a sign of life. A new message would also cost a signature, and another check at every
      * peer.
      */
     void ask(List<NetworkMember> peers) {
         if (!peers.isEmpty()) {
-            send(own.current(), peers);
+            own.current().then(alive -> send(alive, peers));
         }
     }
 
@@ -36,7 +37,7 @@ record MembershipRequests(NodePorts ports, OwnAlive own) {
 
     /** Asks a peer that was dead to us, and to which we may have been dead as well: only what is news brings us back. */
     void askAnew(NetworkMember peer) {
-        send(own.next(), List.of(peer));
+        own.next().then(alive -> send(alive, List.of(peer)));
     }
 
     private void send(SignedGossipMessage alive, List<NetworkMember> peers) {
@@ -52,8 +53,8 @@ record MembershipRequests(NodePorts ports, OwnAlive own) {
      * @param nonce which the response repeats; 0 if nobody waits for it
      * @param withSecret whether it goes to a peer of our own organisation
      */
-    SignedGossipMessage request(long nonce, boolean withSecret) {
-        return request(nonce, withSecret ? own.next() : own.next().withoutSecret());
+    Pending<SignedGossipMessage> request(long nonce, boolean withSecret) {
+        return own.next().map(alive -> request(nonce, withSecret ? alive : alive.withoutSecret()));
     }
 
     private static SignedGossipMessage request(long nonce, SignedGossipMessage alive) {

@@ -10,6 +10,7 @@ import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.MembershipDigest;
+import dev.grapevine.proto.time.Pending;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -111,15 +112,16 @@ record MembershipResponder(
             return;
         }
         if (probes && requester.revision() > 0) {
-            respond(received, response(organisation.get(), reachable, toExtended(isStranger), MAX_INTRODUCED));
+            toExtended(isStranger)
+                    .then(ours -> respond(received, response(organisation.get(), reachable, ours, MAX_INTRODUCED)));
         } else {
             int most = isStranger || ports.neighbourhood().isMostlyPlain() ? MAX_ITEMS : MAX_REPEATED;
-            respond(received, response(organisation.get(), reachable, own.current(), most));
+            own.current().then(ours -> respond(received, response(organisation.get(), reachable, ours, most)));
         }
     }
 
     /** Among peers that probe, a peer that knows us asks again only because it has given us up, and so needs a newer alive message. */
-    private SignedGossipMessage toExtended(boolean isStranger) {
+    private Pending<SignedGossipMessage> toExtended(boolean isStranger) {
         return isStranger ? own.latest() : own.recent();
     }
 

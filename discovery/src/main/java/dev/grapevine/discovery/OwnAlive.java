@@ -6,7 +6,10 @@ import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
+import dev.grapevine.proto.time.Pending;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.proto.time.SigningQueue;
+import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.AliveMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Member;
@@ -17,6 +20,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The statements that we make about ourselves. The incarnation is the wall clock at start, in nanoseconds, but always beyond the last one we
  * used: a clock set back, or a copy of our past that others hold, must not silence us.
+ *
+ * <p>A remote key takes time to sign. Messages then become available in the order of their sequence numbers, and one that fails is made anew.
  */
 final class OwnAlive {
     /** Most metadata we may announce, in bytes: it travels in every heartbeat, with our identity beside it at first. */
@@ -29,6 +34,7 @@ final class OwnAlive {
     private final Scheduler scheduler;
     private final SigningIdentity self;
     private final IncarnationStore incarnations;
+    private final SigningQueue signing;
 
     /** Monotonic time since when somebody else is known to be alive; null before. */
     private @Nullable Long companySince;
@@ -39,17 +45,24 @@ final class OwnAlive {
     private Timestamp newsTime;
 
     private ByteString metadata = ByteString.EMPTY;
-    private @Nullable SignedGossipMessage lastNews;
+    private @Nullable Pending<SignedGossipMessage> lastNews;
     private long lastNewsMade;
-    private @Nullable SignedGossipMessage latest;
+    private @Nullable Pending<SignedGossipMessage> latest;
     private long latestMade;
     private boolean news;
+
+    /** The secret never changes, so it is signed once. */
+    private @Nullable Pending<ByteString> secretSignature;
+
+    private @Nullable SignedGossipMessage signedNews;
+    private @Nullable SignedGossipMessage signedLatest;
 
     OwnAlive(DiscoveryConfig config, Scheduler scheduler, SigningIdentity self, IncarnationStore incarnations) {
         this.config = config;
         this.scheduler = scheduler;
         this.self = self;
         this.incarnations = incarnations;
+        this.signing = new SigningQueue(scheduler, self);
         this.time = new Timestamp(incarnations.next(scheduler.wallNanos()), 0);
         this.newsTime = time;
     }
@@ -63,29 +76,54 @@ final class OwnAlive {
                 self.pkiId(), config.externalEndpoint(), config.endpoint(), metadata, config.revision());
     }
 
-    /** A new alive message that everybody takes for news, with its secret; uses up a sequence number and two signatures. */
-    SignedGossipMessage next() {
+    /** Has a remote key sign the first message, so that there is one before anybody asks. */
+    void start() {
+        if (self.remoteKey().isPresent()) {
+            latest();
+        }
+    }
+
+    void stop() {
+        signing.clear();
+    }
+
+    /** An alive message that everybody takes for news, with its secret; uses up a sequence number and a signature. */
+    Pending<SignedGossipMessage> next() {
+        if (lastNews != null && lastNews == latest && !lastNews.isSettled()) {
+            // Nobody has seen the message that is being signed.
+            return lastNews;
+        }
         newsTime = new Timestamp(time.incarnation(), time.sequence() + 1);
-        lastNews = make();
+        Pending<SignedGossipMessage> made = make();
+        lastNews = made;
         lastNewsMade = latestMade;
-        return lastNews;
+        // Suspicions of older messages count as refuted from now on, so a failure must lead to another announcement.
+        made.then(message -> signedNews = message, failure -> news = true);
+        return made;
     }
 
     /** The same, but peers that judge us by probes need not look at it. */
-    SignedGossipMessage heartbeat() {
-        return config.probes() && lastNews != null ? make() : next();
+    Pending<SignedGossipMessage> heartbeat() {
+        return config.probes() && lastNews != null && !lastNews.hasFailed() ? make() : next();
     }
 
-    private SignedGossipMessage make() {
+    private Pending<SignedGossipMessage> make() {
         time = new Timestamp(time.incarnation(), time.sequence() + 1);
         GossipMessage message = GossipMessage.newBuilder()
                 .setTag(GossipMessage.Tag.EMPTY)
                 .setAliveMsg(content())
                 .build();
-        SignedGossipMessage signed = SignedGossipMessage.signed(message, self).withSecret(config.endpoint(), self);
-        latest = signed;
+        ByteString secret = SignedGossipMessage.secret(config.endpoint());
+        if (secretSignature == null || secretSignature.hasFailed()) {
+            secretSignature = signing.sign(secret);
+        }
+        Pending<ByteString> ofSecret = secretSignature;
+        Pending<SignedGossipMessage> made = signing.sign(message)
+                .flatMap(signed -> ofSecret.map(signature -> signed.withSecret(secret, signature)));
+        latest = made;
         latestMade = scheduler.nanoTime();
-        return signed;
+        made.then(signed -> signedLatest = signed);
+        return made;
     }
 
     private AliveMessage content() {
@@ -132,26 +170,35 @@ final class OwnAlive {
     }
 
     /** The last that said anything new, while it is true. */
-    SignedGossipMessage latest() {
-        SignedGossipMessage made = lastNews;
-        return made == null ? next() : made;
+    Pending<SignedGossipMessage> latest() {
+        return lastNews == null || lastNews.hasFailed() ? next() : lastNews;
     }
 
     /** The same, or a new one if it is older than a heartbeat. */
-    SignedGossipMessage recent() {
-        SignedGossipMessage made = lastNews;
-        return made != null && isRecent(lastNewsMade) ? made : next();
+    Pending<SignedGossipMessage> recent() {
+        return isRecent(lastNewsMade) ? latest() : next();
+    }
+
+    /** Returns {@link #latest} if it is signed, and otherwise its predecessor, if there is one. */
+    Optional<SignedGossipMessage> latestSigned() {
+        latest();
+        return Optional.ofNullable(signedNews);
     }
 
     /** The same, with its parts. */
-    Alive latestRead() {
-        return Alive.read(latest()).value();
+    Optional<Alive> latestRead() {
+        return latestSigned().map(message -> Alive.read(message).value());
     }
 
     /** The last heartbeat, or a new one if it is older than they are apart. */
-    SignedGossipMessage current() {
-        SignedGossipMessage made = latest;
-        return made != null && isRecent(latestMade) ? made : heartbeat();
+    Pending<SignedGossipMessage> current() {
+        return latest != null && !latest.hasFailed() && isRecent(latestMade) ? latest : heartbeat();
+    }
+
+    /** Returns {@link #current} if it is signed, and otherwise its predecessor, if there is one. */
+    Optional<SignedGossipMessage> currentSigned() {
+        current();
+        return Optional.ofNullable(signedLatest);
     }
 
     private boolean isRecent(long made) {

@@ -18,6 +18,9 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.SigningQueue;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,11 +39,15 @@ public final class IdentityPull implements PullItems {
     /** Of the identity messages on offer. */
     private static final long MAX_BYTES = 64L << 20;
 
+    private static final Duration SIGNING_BACKOFF = Duration.ofSeconds(2);
+
     private final NodePorts ports;
     private final PullConfig config;
     private final Verifications verifications;
     private final PullEngine engine;
     private final Neighbourhood neighbourhood;
+    private final SigningQueue signing;
+    private final Alarm signAgain;
     private final Map<PkiId, SignedGossipMessage> held = new LinkedHashMap<>();
     private long bytes;
 
@@ -60,18 +67,25 @@ public final class IdentityPull implements PullItems {
                 this,
                 ports.rejections(),
                 ports::drop);
-        hold(ports.self().pkiId(), ownIdentity());
+        this.signing = new SigningQueue(ports.scheduler(), ports.self());
+        this.signAgain = new Alarm(ports.scheduler());
+        holdOwnIdentity();
     }
 
-    private SignedGossipMessage ownIdentity() {
-        return SignedGossipMessage.signed(
-                GossipMessage.newBuilder()
-                        .setTag(GossipMessage.Tag.EMPTY)
-                        .setPeerIdentity(PeerIdentity.newBuilder()
-                                .setPkiId(ports.self().pkiId().bytes())
-                                .setCert(ports.self().serialized()))
-                        .build(),
-                ports.self());
+    private void holdOwnIdentity() {
+        signing.sign(ownIdentity())
+                .then(
+                        signed -> hold(ports.self().pkiId(), signed),
+                        failure -> signAgain.set(SIGNING_BACKOFF, this::holdOwnIdentity));
+    }
+
+    private GossipMessage ownIdentity() {
+        return GossipMessage.newBuilder()
+                .setTag(GossipMessage.Tag.EMPTY)
+                .setPeerIdentity(PeerIdentity.newBuilder()
+                        .setPkiId(ports.self().pkiId().bytes())
+                        .setCert(ports.self().serialized()))
+                .build();
     }
 
     void start() {
@@ -80,6 +94,8 @@ public final class IdentityPull implements PullItems {
 
     void stop() {
         engine.stop();
+        signing.clear();
+        signAgain.cancel();
     }
 
     void handle(ReceivedMessage received) {

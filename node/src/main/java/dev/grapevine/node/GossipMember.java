@@ -187,9 +187,7 @@ public class GossipMember implements AutoCloseable {
             throw new IllegalArgumentException(
                     "pass blocks to addBlock, which verifies them before they are disseminated");
         }
-        runtime.run(parts -> parts.member()
-                .gossip()
-                .push(SignedGossipMessage.signed(message, runtime.options().identity()), null));
+        runtime.run(parts -> parts.member().signAndPush(message));
     }
 
     /** Hands over a copy of every message of an authenticated peer that fits; it may have been handled here by then. */

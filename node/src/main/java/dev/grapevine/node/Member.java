@@ -17,11 +17,13 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
+import dev.grapevine.proto.time.SigningQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.jspecify.annotations.Nullable;
 
 /** A member of a network: its links, the identities of others, membership and gossip. On the loop only, constructor included. */
@@ -39,6 +41,7 @@ public class Member {
     private final IdentityRevalidation revalidation;
     private final List<Consumer<ReceivedMessage>> taps = new ArrayList<>();
     private final WriteRules writers;
+    private final SigningQueue signing;
     private @Nullable MemberData data;
 
     /**
@@ -49,6 +52,7 @@ public class Member {
     public Member(MemberPorts ports, MemberSettings settings) {
         this.ports = ports;
         this.writers = settings.writers();
+        this.signing = new SigningQueue(ports.scheduler(), ports.self());
         rejections = new RejectionLog(ports.scheduler(), ports.meters());
         identities = new IdentityStore(
                 ports.crypto(), ports.self(), MAX_IDENTITIES, ports.scheduler().wallTime());
@@ -141,11 +145,17 @@ public class Member {
         gossip.receive(received);
     }
 
+    /** Signs a message and pushes it. Messages keep their order; one that a remote key fails to sign is dropped. */
+    final void signAndPush(GossipMessage message) {
+        signing.sign(message).then(signed -> gossip.push(signed, null));
+    }
+
     /** Says farewell and ends everything. */
     public void stop() {
         if (data != null) {
             data.stop();
         }
+        signing.clear();
         messages.stop();
         revalidation.stop();
         discovery.stop();

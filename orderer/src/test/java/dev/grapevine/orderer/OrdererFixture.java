@@ -123,7 +123,8 @@ class OrdererFixture {
 
     Envelope seek(long first, SigningIdentity reader) {
         return SeekRequest.blocks(CHANNEL, first)
-                .sign(reader, Instant.now(), ByteString.copyFrom(new byte[24]), ByteString.EMPTY);
+                .sign(reader, Instant.now(), ByteString.copyFrom(new byte[24]), ByteString.EMPTY)
+                .join();
     }
 
     /** The answers on a stream; its end as a string. */

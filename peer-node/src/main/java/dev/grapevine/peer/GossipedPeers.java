@@ -26,7 +26,7 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
 
     @Override
     public CompletableFuture<List<VisiblePeer>> all() {
-        return ask(() -> collect(peer -> true, Map.of()));
+        return ask(() -> collect(peer -> true, Map.of(), Properties.getDefaultInstance()));
     }
 
     @Override
@@ -46,11 +46,12 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
         Map<PkiId, SignedGossipMessage> infos = new HashMap<>();
         channel.peers()
                 .forEach(peer -> channel.stateInfoOf(peer.pkiId()).ifPresent(info -> infos.put(peer.pkiId(), info)));
-        infos.put(node.discovery().self().pkiId(), channel.ownStateInfo());
-        return collect(infos::containsKey, infos);
+        channel.ownStateInfo()
+                .ifPresent(info -> infos.put(node.discovery().self().pkiId(), info));
+        return collect(infos::containsKey, infos, channel.ownProperties());
     }
 
-    private List<VisiblePeer> collect(Predicate<PkiId> wanted, Map<PkiId, SignedGossipMessage> infos) {
+    private List<VisiblePeer> collect(Predicate<PkiId> wanted, Map<PkiId, SignedGossipMessage> infos, Properties own) {
         Map<PkiId, ValidIdentity> identities = new HashMap<>();
         node.identities().all().forEach(identity -> identities.put(identity.pkiId(), identity));
         List<VisiblePeer> peers = new ArrayList<>();
@@ -58,7 +59,7 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
             PkiId id = new PkiId(alive.message().getAliveMsg().getMembership().getPkiId());
             ValidIdentity identity = identities.get(id);
             if (identity != null && wanted.test(id)) {
-                peers.add(describe(identity, alive, infos.get(id)));
+                peers.add(describe(identity, alive, infos.get(id), own));
             }
         }
         return peers;
@@ -66,14 +67,16 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
 
     /** A client may be of another organisation, so the alive message goes without the endpoint that is only for ours. */
     private VisiblePeer describe(
-            ValidIdentity identity, SignedGossipMessage alive, @Nullable SignedGossipMessage info) {
+            ValidIdentity identity, SignedGossipMessage alive, @Nullable SignedGossipMessage info, Properties own) {
         Peer.Builder signed = Peer.newBuilder()
                 .setIdentity(identity.serialized())
                 .setMembershipInfo(alive.withoutSecret().envelope());
         Properties properties = Properties.getDefaultInstance();
         if (info != null) {
             signed.setStateInfo(info.envelope());
-            properties = info.message().getStateInfo().getProperties();
+            // Our own signed state info may lag behind while a remote key signs.
+            boolean isOwn = identity.pkiId().equals(node.discovery().self().pkiId());
+            properties = isOwn ? own : info.message().getStateInfo().getProperties();
         }
         return new VisiblePeer(
                 node.discovery().lookup(identity.pkiId()).orElseGet(node.discovery()::self),

@@ -90,7 +90,8 @@ class UnopenedChannelTest {
         assertUnavailable(() -> DiscoveryGrpc.newBlockingStub(connection).discover(discovery(administrator)));
         assertUnavailable(() -> SnapshotGrpc.newBlockingStub(connection).queryPendings(snapshots(administrator)));
         assertThat(deliver(SeekRequest.blocks(CHANNEL, 0)
-                        .sign(administrator, Instant.now(), ByteString.copyFrom(new byte[24]), tls().hash())))
+                        .sign(administrator, Instant.now(), ByteString.copyFrom(new byte[24]), tls().hash())
+                        .join()))
                 .isEqualTo(Status.SERVICE_UNAVAILABLE);
     }
 

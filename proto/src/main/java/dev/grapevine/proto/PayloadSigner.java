@@ -1,10 +1,23 @@
 package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Signs with the key of this peer's enrolment certificate: ECDSA over SHA-256 of the payload, DER, low S. */
 @FunctionalInterface
 public interface PayloadSigner {
-    /** The signature over exactly these bytes. */
+    /** The signature over exactly these bytes. This call waits for a {@link #remoteKey}, so the event loop and the pools use {@link #signAsync}. */
     ByteString sign(ByteString payload);
+
+    /** The key, if it is outside this process. */
+    default Optional<RemoteKey> remoteKey() {
+        return Optional.empty();
+    }
+
+    /** Signs without waiting. A key in memory signs on the calling thread, because that is cheaper than a switch of threads. */
+    default CompletableFuture<ByteString> signAsync(ByteString payload) {
+        Optional<RemoteKey> remote = remoteKey();
+        return remote.isPresent() ? remote.get().sign(payload, true) : CompletableFuture.completedFuture(sign(payload));
+    }
 }

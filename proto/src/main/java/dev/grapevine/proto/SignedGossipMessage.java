@@ -105,7 +105,8 @@ public final class SignedGossipMessage {
         return build(payload, message, signer.sign(payload));
     }
 
-    private static SignedGossipMessage build(ByteString payload, GossipMessage message, ByteString signature) {
+    /** A message of our own, from its serialised form and the signature over that. */
+    public static SignedGossipMessage build(ByteString payload, GossipMessage message, ByteString signature) {
         Envelope envelope = Envelope.newBuilder()
                 .setPayload(payload)
                 .setSignature(signature)
@@ -138,15 +139,22 @@ public final class SignedGossipMessage {
 
     /** This message with a signed secret beside it: the endpoint meant for the eyes of our own organisation. */
     public SignedGossipMessage withSecret(String internalEndpoint, PayloadSigner signer) {
-        ByteString payload = Secret.newBuilder()
-                .setInternalEndpoint(internalEndpoint)
-                .build()
-                .toByteString();
+        ByteString payload = secret(internalEndpoint);
+        return withSecret(payload, signer.sign(payload));
+    }
+
+    /** This message with a {@link #secret} that has been signed. */
+    public SignedGossipMessage withSecret(ByteString payload, ByteString signature) {
         Envelope with = envelope.toBuilder()
                 .setSecretEnvelope(
-                        SecretEnvelope.newBuilder().setPayload(payload).setSignature(signer.sign(payload)))
+                        SecretEnvelope.newBuilder().setPayload(payload).setSignature(signature))
                 .build();
         return new SignedGossipMessage(with.toByteString(), with, message);
+    }
+
+    /** The payload of a secret envelope. */
+    public static ByteString secret(String internalEndpoint) {
+        return Secret.newBuilder().setInternalEndpoint(internalEndpoint).build().toByteString();
     }
 
     /** This message without its secret envelope; payload and signature stay as they are. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,7 @@ class SharedDataTest {
     private static final int PEERS = 5;
 
     /** A disk of a peer that is never started again. */
-    private static final class NoStorage implements DataStorage {
+    static final class NoStorage implements DataStorage {
         private int saved;
 
         @Override
@@ -51,12 +52,18 @@ class SharedDataTest {
 
     private static void write(SimulatedPeer writer, int key) {
         ByteString value = ByteString.copyFromUtf8("10.0.0.1:80");
-        writer.loop()
-                .execute(() -> writer.node()
+        writer.loop().execute(() -> {
+            try {
+                writer.node()
                         .data()
                         .entries()
                         .write(Scope.EVERYBODY, held -> Statement.of(MAP, "key" + key, value))
-                        .value());
+                        .join()
+                        .value();
+            } catch (CompletionException e) {
+                throw (RuntimeException) e.getCause();
+            }
+        });
     }
 
     private static Set<String> keys(SimulatedPeer peer) {

@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 import org.hyperledger.fabric.protos.peer.Endorsement;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -65,16 +67,30 @@ public record Answer(
         return answer.build();
     }
 
-    /** The answer for the client. An endorsement signs payload and identity, as Fabric's own endorsement plugin does. */
-    public ProposalResponse signedBy(SigningIdentity peer) {
-        ProposalResponse.Builder answer = unsigned().toBuilder();
-        if (endorsed) {
-            answer.setVersion(1)
+    /**
+     * The answer for the client. An endorsement signs payload and identity, as Fabric's own endorsement plugin does.
+     *
+     * @return fails with UNAVAILABLE if a remote key cannot sign, so that a gateway tries another peer
+     */
+    public CompletableFuture<ProposalResponse> signedBy(SigningIdentity peer) {
+        ProposalResponse answer = unsigned();
+        if (!endorsed) {
+            return CompletableFuture.completedFuture(answer);
+        }
+        return peer.endorseAsync(answer.getPayload().concat(peer.serialized())).handle((signature, failure) -> {
+            if (failure != null) {
+                // The reason is in the peer's log and health check. It names the HSM, which is no business of a client.
+                throw Status.UNAVAILABLE
+                        .withDescription("this peer's key cannot sign the endorsement now; try another peer")
+                        .asRuntimeException();
+            }
+            return answer.toBuilder()
+                    .setVersion(1)
                     .setEndorsement(Endorsement.newBuilder()
                             .setEndorser(peer.serialized())
-                            .setSignature(peer.endorse(answer.getPayload().concat(peer.serialized()))));
-        }
-        return answer.build();
+                            .setSignature(signature))
+                    .build();
+        });
     }
 
     /** Without contents, which may be private. */

@@ -136,7 +136,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         return (purpose == Purpose.EVALUATION
                         ? answer.thenApply(Answer::unsigned)
                         : answer.thenCompose(given -> distribute(given, proposal))
-                                .thenApply(given -> given.signedBy(host.self())))
+                                .thenCompose(given -> given.signedBy(host.self())))
                 .exceptionally(HostedChaincodes::refuse);
     }
 

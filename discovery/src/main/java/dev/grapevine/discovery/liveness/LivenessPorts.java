@@ -7,6 +7,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.time.Pending;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -27,10 +28,10 @@ public interface LivenessPorts {
     Optional<Timestamp> lastKnown(PkiId peer);
 
     /** Signs a statement of ours. */
-    SignedGossipMessage sign(Extension statement);
+    Pending<SignedGossipMessage> sign(Extension statement);
 
     /** Makes a new alive message of ours, newer than all before. */
-    SignedGossipMessage refute();
+    Pending<SignedGossipMessage> refute();
 
     /** A statement as a receiver may hear it; empty if it may not hear of that peer at all. */
     Optional<SignedGossipMessage> forReceiver(Rumour rumour, PkiId receiver);

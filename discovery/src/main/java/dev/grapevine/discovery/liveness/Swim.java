@@ -11,8 +11,12 @@ import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Farewell;
 import dev.grapevine.proto.extension.ProbeRequest;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Pending;
 import dev.grapevine.proto.time.Scheduler;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +49,12 @@ public final class Swim {
     /** Set for as long as we have refuted just now. */
     private final Alarm refuted;
 
+    /** Peers against whom an accusation is being signed. A sign of life withdraws it. */
+    private final Set<PkiId> accusing = new HashSet<>();
+
     private boolean running;
+    private @Nullable Rumour farewell;
+    private @Nullable Timestamp farewellTime;
 
     public Swim(
             LivenessConfig config,
@@ -86,11 +95,29 @@ public final class Swim {
         }
     }
 
+    /** Signs the farewell unless the signed one is current, and then runs {@code done}, also after a failure. */
+    public void prepareFarewell(Runnable done) {
+        Timestamp last = ports.lastHeard(self).orElse(null);
+        if (!running || last == null || last.equals(farewellTime)) {
+            done.run();
+            return;
+        }
+        Pending<Rumour> signed = statements.farewell(last);
+        signed.then(rumour -> {
+            farewell = rumour;
+            farewellTime = last;
+        });
+        signed.whenSettled(done);
+    }
+
     /** Says farewell to the neighbours and ends. */
     public void stop() {
         if (running) {
+            prepareFarewell(() -> {});
             running = false;
-            ports.lastHeard(self).ifPresent(last -> rumours.add(statements.farewell(last)));
+            if (farewell != null) {
+                rumours.add(farewell);
+            }
             rumours.round(Integer.MAX_VALUE);
             prober.stop();
             suspicions.clear();
@@ -107,12 +134,14 @@ public final class Swim {
     /** A peer is no longer alive, or does not speak the extensions any more. */
     public void left(PkiId peer) {
         ring.remove(peer);
+        accusing.remove(peer);
         prober.left(peer);
         suspicions.clear(peer);
     }
 
     /** A newer alive message of a peer has come. */
     public void heard(PkiId peer) {
+        accusing.remove(peer);
         if (suspicions.clear(peer)) {
             log.debug("Peer refuted a suspicion: peer={}", peer);
             falseAlarms.add(peer);
@@ -127,10 +156,17 @@ public final class Swim {
     /** Suspects a peer for what we have found out ourselves. */
     public void doubt(PkiId peer) {
         Timestamp last = ports.lastHeard(peer).orElse(null);
-        if (running && last != null && suspicions.isNews(peer, self)) {
-            Rumour accusation = statements.accusation(peer, last, false);
-            suspect(accusation);
-            rumours.add(accusation);
+        if (running && last != null && suspicions.isNews(peer, self) && accusing.add(peer)) {
+            statements
+                    .accusation(peer, last, false)
+                    .then(
+                            accusation -> {
+                                if (accusing.remove(peer) && running) {
+                                    suspect(accusation);
+                                    rumours.add(accusation);
+                                }
+                            },
+                            failure -> accusing.remove(peer));
         }
     }
 
@@ -144,7 +180,12 @@ public final class Swim {
 
     private void expired(PkiId peer, boolean accusedByUs) {
         if (accusedByUs) {
-            rumours.add(statements.accusation(peer, ports.lastHeard(peer).orElseThrow(), true));
+            Timestamp last = ports.lastHeard(peer).orElseThrow();
+            statements.accusation(peer, last, true).then(accusation -> {
+                if (running && ports.lastHeard(peer).orElse(last).equals(last)) {
+                    rumours.add(accusation);
+                }
+            });
         }
         listener.failed(peer, "it neither responded to probes nor refuted the suspicion");
     }
@@ -173,9 +214,11 @@ public final class Swim {
         }
         refuted.set(config.probeInterval().dividedBy(2), () -> {});
         refutations.increment();
-        announce(self, ports.refute());
-        rumours.tell(accuser);
-        rumours.round(config.gossipPeers());
+        ports.refute().then(alive -> {
+            announce(self, alive);
+            rumours.tell(accuser);
+            rumours.round(config.gossipPeers());
+        });
     }
 
     /** Somebody we have given up speaks to us: it does not know, and only a new alive message of its own brings it back. */
@@ -189,7 +232,8 @@ public final class Swim {
     public void tellOfDeath(PkiId peer, PkiId dead) {
         ports.lastKnown(dead)
                 .filter(last -> running)
-                .ifPresent(last -> messenger.say(peer, statements.accusation(dead, last, true)));
+                .ifPresent(last ->
+                        statements.accusation(dead, last, true).then(accusation -> messenger.say(peer, accusation)));
     }
 
     /** The peers that this node probes and the peers that probe it. */
@@ -242,7 +286,7 @@ public final class Swim {
     /** Makes our own statements. */
     private record Statements(PkiId self, LivenessPorts ports) {
 
-        Rumour accusation(PkiId accused, Timestamp lastHeard, boolean dead) {
+        Pending<Rumour> accusation(PkiId accused, Timestamp lastHeard, boolean dead) {
             Accusation.Builder accusation = Accusation.newBuilder()
                     .setAccused(accused.bytes())
                     .setIncarnation(lastHeard.incarnation())
@@ -251,18 +295,16 @@ public final class Swim {
                     .setDead(dead);
             Extension extension =
                     Extension.newBuilder().setAccusation(accusation).build();
-            return new Rumour(accused, self, ports.sign(extension));
+            return ports.sign(extension).map(signed -> new Rumour(accused, self, signed));
         }
 
-        Rumour farewell(Timestamp last) {
+        Pending<Rumour> farewell(Timestamp last) {
             Farewell.Builder farewell = Farewell.newBuilder()
                     .setPeer(self.bytes())
                     .setIncarnation(last.incarnation())
                     .setSequence(last.sequence());
-            return new Rumour(
-                    self,
-                    self,
-                    ports.sign(Extension.newBuilder().setFarewell(farewell).build()));
+            return ports.sign(Extension.newBuilder().setFarewell(farewell).build())
+                    .map(signed -> new Rumour(self, self, signed));
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.time.Pending;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -33,12 +34,12 @@ class SilentPorts implements LivenessPorts {
     }
 
     @Override
-    public SignedGossipMessage sign(Extension statement) {
+    public Pending<SignedGossipMessage> sign(Extension statement) {
         throw new UnsupportedOperationException("nothing is said here");
     }
 
     @Override
-    public SignedGossipMessage refute() {
+    public Pending<SignedGossipMessage> refute() {
         throw new UnsupportedOperationException("nothing is said here");
     }
 

@@ -8,7 +8,6 @@ import dev.grapevine.data.Statement;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.node.Subscriptions;
-import dev.grapevine.proto.Verdict;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -41,13 +40,16 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
     /** @param said makes what is written of what is there; on the loop */
     Write write(Function<EntryStore, Statement> said) {
         CompletableFuture<Entry> taken = runtime.begin((parts, done) -> {
-            Verdict<Entry> written = entries().write(scope, said);
-            if (written.isAccepted()) {
-                done.complete(written.value());
-            } else {
-                done.completeExceptionally(
-                        new IllegalArgumentException(written.rejection().detail()));
-            }
+            CompletableFuture<?> unused = entries().write(scope, said).whenComplete((written, failure) -> {
+                if (failure != null) {
+                    done.completeExceptionally(failure);
+                } else if (written.isAccepted()) {
+                    done.complete(written.value());
+                } else {
+                    done.completeExceptionally(
+                            new IllegalArgumentException(written.rejection().detail()));
+                }
+            });
         });
         return Write.of(this, taken);
     }

@@ -5,9 +5,9 @@ import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.ElectionView;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.PayloadSigner;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.time.SigningQueue;
 import dev.grapevine.state.ChannelPeers;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -17,12 +17,12 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
  * The other peers of a channel, as state transfer and leader election want to see them.
  *
  * @param noticesFailures whether we notice within seconds that another peer has failed
- * @param valid whether our own certificate is good now
+ * @param valid whether our own certificate is good now, and its key can sign
  */
 record ChannelNeighbours(
         GossipChannel channel,
         MspId ownOrganisation,
-        PayloadSigner signer,
+        SigningQueue signing,
         boolean noticesFailures,
         BooleanSupplier valid)
         implements ChannelPeers {
@@ -90,7 +90,7 @@ record ChannelNeighbours(
 
             @Override
             public void gossip(GossipMessage message) {
-                channel.gossipLeadership(SignedGossipMessage.signed(message, signer));
+                signing.sign(message).then(channel::gossipLeadership);
             }
         };
     }

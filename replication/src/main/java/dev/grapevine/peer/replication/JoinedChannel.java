@@ -13,7 +13,9 @@ import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.RemoteKey;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.proto.time.SigningQueue;
 import dev.grapevine.state.BlockAttachments;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.BlockSource;
@@ -80,9 +82,10 @@ public final class JoinedChannel {
         ChannelNeighbours neighbours = new ChannelNeighbours(
                 gossip,
                 ports.self().mspId(),
-                ports.self(),
+                new SigningQueue(ports.scheduler(), ports.self()),
                 peer.discovery().noticesFailures(),
-                () -> isValid(peer.identities(), ports.self().pkiId()));
+                () -> isValid(peer.identities(), ports.self().pkiId())
+                        && ports.self().remoteKey().flatMap(RemoteKey::outage).isEmpty());
         this.privateData =
                 Optional.ofNullable(privateLedger).map(stored -> PrivateDataWiring.of(peer, stored, gossip, blocks));
         this.state = new StateTransfer(

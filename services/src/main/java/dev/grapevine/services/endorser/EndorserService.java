@@ -163,7 +163,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
                     .unsigned());
         }
         long begun = System.nanoTime();
-        return chaincode.invoke(proposal).thenApply(response -> {
+        return chaincode.invoke(proposal).thenCompose(response -> {
             settings.metrics().answered(proposal, true, begun);
             if (response.getStatus() != SystemChaincode.OK
                     && !proposal.channel().isEmpty()) {

@@ -150,10 +150,9 @@ final class BenchPeer {
 
     /** Writes an entry that all peers share. */
     void write(String key, ByteString value) {
-        calls.await(() -> node.data()
-                .entries()
-                .write(Scope.EVERYBODY, held -> Statement.of(ENTRIES, key, value))
-                .value());
+        calls.await(() -> node.data().entries().write(Scope.EVERYBODY, held -> Statement.of(ENTRIES, key, value)))
+                .join()
+                .value();
     }
 
     private EntryStore shared() {

@@ -5,10 +5,12 @@ import com.google.protobuf.Timestamp;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.HeaderType;
+import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
 import org.hyperledger.fabric.protos.orderer.SeekPosition;
@@ -61,7 +63,8 @@ public record SeekRequest(ChannelId channel, long first, SeekInfo.SeekContentTyp
      * @param nonce {@link #NONCE_BYTES} random bytes
      * @param tlsCertHash SHA-256 of our TLS client certificate where client authentication is required, else empty
      */
-    public Envelope sign(SigningIdentity self, Instant now, ByteString nonce, ByteString tlsCertHash) {
+    public CompletableFuture<Envelope> sign(
+            SigningIdentity self, Instant now, ByteString nonce, ByteString tlsCertHash) {
         ChannelHeader channelHeader = ChannelHeader.newBuilder()
                 .setType(HeaderType.DELIVER_SEEK_INFO_VALUE)
                 .setTimestamp(Timestamp.newBuilder().setSeconds(now.getEpochSecond()))
@@ -72,11 +75,17 @@ public record SeekRequest(ChannelId channel, long first, SeekInfo.SeekContentTyp
                 .setCreator(self.serialized())
                 .setNonce(nonce)
                 .build();
-        return self.envelope(
-                Header.newBuilder()
+        ByteString payload = Payload.newBuilder()
+                .setHeader(Header.newBuilder()
                         .setChannelHeader(channelHeader.toByteString())
-                        .setSignatureHeader(signatureHeader.toByteString())
-                        .build(),
-                seekInfo().toByteString());
+                        .setSignatureHeader(signatureHeader.toByteString()))
+                .setData(seekInfo().toByteString())
+                .build()
+                .toByteString();
+        return self.signAsync(payload)
+                .thenApply(signature -> Envelope.newBuilder()
+                        .setPayload(payload)
+                        .setSignature(signature)
+                        .build());
     }
 }

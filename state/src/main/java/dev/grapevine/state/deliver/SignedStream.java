@@ -1,9 +1,11 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.time.Pending;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,15 @@ final class SignedStream {
         context.workers()
                 .submit(
                         () -> request.sign(context.self(), now, ByteString.copyFrom(nonce), context.tlsCertHash()),
-                        this::open);
+                        this::awaitSignature);
+    }
+
+    private void awaitSignature(@Nullable CompletableFuture<Envelope> signing, @Nullable Throwable error) {
+        if (signing == null) {
+            open(null, error);
+        } else {
+            Pending.of(context.scheduler(), signing).then(seek -> open(seek, null), failure -> open(null, failure));
+        }
     }
 
     private void open(@Nullable Envelope seek, @Nullable Throwable error) {
