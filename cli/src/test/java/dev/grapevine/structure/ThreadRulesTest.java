@@ -75,6 +75,9 @@ class ThreadRulesTest {
                 NettyThreads.close NodeChannels.join NodeChannels.leaveNow NodeChannels.openAll NodeRuntime.build
                 OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close PeerParts.<init> SnapshotExport.close
                 SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close LedgerOperations.close
+                NodeRuntime.leave TokenKey.open
+            Only commands and the doctor call it; the parts of a node call signAsync:
+                TokenKey.sign
             They run on a control thread or a command's:
                 Doctor.bootstrapPeers Doctor.examine HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
             They run on a control thread, for one build or launch of a chaincode:

@@ -1,5 +1,6 @@
 package dev.grapevine.cluster;
 
+import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.discovery.FailureDetection;
 import dev.grapevine.discovery.liveness.LivenessConfig;
@@ -30,6 +31,7 @@ public final class ClusterBuilder {
     private String listenAddress;
     private String label = Cluster.LABEL;
     private @Nullable Path storage;
+    private KeySource keys = KeySource.MSP_DIRECTORY;
     private @Nullable MemberSettings settings;
     private List<Endpoint> seeds = List.of();
     private LivenessConfig pace = LivenessConfig.lan();
@@ -155,10 +157,16 @@ public final class ClusterBuilder {
         return usual.withDiscovery(discovery);
     }
 
+    /** Takes the key of the member's certificate from elsewhere than its MSP directory, such as from an HSM. */
+    public ClusterBuilder keys(KeySource source) {
+        keys = source;
+        return this;
+    }
+
     /** The certificates as they are now. */
     NodeOptions options() {
         Path folder = storage == null ? identity.resolve("storage").resolve(label) : storage;
-        return NodeOptions.embedded(identity.resolve("msp"), new MspId(label), address, folder)
+        return NodeOptions.embedded(identity.resolve("msp"), new MspId(label), address, folder, keys)
                 .withTls(identity.resolve("tls"), true)
                 .listeningAt(listenAddress);
     }

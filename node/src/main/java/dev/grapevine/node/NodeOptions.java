@@ -4,10 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.Libraries;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.TlsConfiguration;
@@ -79,6 +81,7 @@ public record NodeOptions(
         NodeOptions node = of(
                 configuration.mspConfigPath(),
                 configuration.localMspId(),
+                configuration.keys(),
                 configuration.tls().map(NodeOptions::load),
                 configuration.listenAddress(),
                 configuration.fileSystemPath());
@@ -99,22 +102,31 @@ public record NodeOptions(
      * @throws IllegalArgumentException if the MSP directory cannot be used, or the endpoint has port 0, saying why
      */
     public static NodeOptions embedded(Path mspDirectory, MspId mspId, String endpoint, Path storage) {
+        return embedded(mspDirectory, mspId, endpoint, storage, KeySource.MSP_DIRECTORY);
+    }
+
+    /**
+     * The same with a key that is elsewhere, such as in the HSM that {@link Pkcs11Settings} describe.
+     *
+     * @throws IllegalArgumentException also if the key cannot sign, saying why
+     */
+    public static NodeOptions embedded(Path mspDirectory, MspId mspId, String endpoint, Path storage, KeySource keys) {
         if (endpoint.endsWith(":0")) {
             throw new IllegalArgumentException("the endpoint " + endpoint
                     + " has port 0, but a peer advertises its port before it listens; choose a fixed port,"
                     + " such as 7051");
         }
-        return of(mspDirectory, mspId, Optional.empty(), endpoint, storage);
+        return of(mspDirectory, mspId, keys, Optional.empty(), endpoint, storage);
     }
 
     private static NodeOptions of(
-            Path mspDirectory, MspId mspId, Optional<Tls> tls, String listenAddress, Path storage) {
+            Path mspDirectory, MspId mspId, KeySource keys, Optional<Tls> tls, String listenAddress, Path storage) {
         Libraries.checkProtobuf();
         return Libraries.withBouncyCastle(() -> {
             SignatureProvider provider = SignatureProvider.fastest();
             Msp msp = accepted(Msp.ofDirectory(mspDirectory, mspId, MspVersion.V3_0, provider), mspDirectory);
             X509SigningIdentity identity =
-                    accepted(X509SigningIdentity.ofDirectory(mspDirectory, msp, provider), mspDirectory);
+                    accepted(X509SigningIdentity.ofDirectory(mspDirectory, msp, provider, keys), mspDirectory);
             return new NodeOptions(msp, identity, provider, tls, listenAddress, storage);
         });
     }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,6 +46,8 @@ public final class NodeRuntime<P extends NodeParts> {
 
     /** For what is still to be saved when the node stops. */
     private static final Duration LAST_WORK = Duration.ofSeconds(10);
+
+    private static final Duration LAST_SIGNATURE = Duration.ofSeconds(2);
 
     private static final FailedCheck NOT_RUNNING = new FailedCheck(
             "peer", "is not running", "If the peer is starting, wait. If it has stopped, its log says why.");
@@ -143,6 +146,7 @@ public final class NodeRuntime<P extends NodeParts> {
         NodeWatch watch = new NodeWatch(loop, meters);
         calls.await(() -> {
             options.certificates().forEach(watch::add);
+            options.identity().remoteKey().ifPresent(watch::add);
             watch.start();
         });
         life.atEnd(watch::stop);
@@ -150,7 +154,7 @@ public final class NodeRuntime<P extends NodeParts> {
         life.atEnd(loop.every(PoolWatch.INTERVAL, pools::sample)::cancel);
         ServerProbe probe = new ServerProbe(
                 server.address(), resources.network(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
-        life.atEnd(() -> calls.await(member::stop));
+        life.atEnd(() -> leave(member));
         life.atEnd(() -> running = null);
         calls.await(() -> {
             running = new Running<>(parts, server, new NodeChecks(watch, pools, sharedData, calls, probe));
@@ -165,6 +169,15 @@ public final class NodeRuntime<P extends NodeParts> {
                 options.identity().pkiId(),
                 options.identity().mspId(),
                 server.port());
+    }
+
+    /** Gives a remote key a moment to sign the leave message, and stops the member in any case. */
+    private void leave(Member member) {
+        calls.<Boolean>begin(done -> member.discovery().prepareToStop(() -> done.complete(true)))
+                .completeOnTimeout(false, LAST_SIGNATURE.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> false)
+                .join();
+        calls.await(member::stop);
     }
 
     /** The folder is free for the next node only when everything is written. */

@@ -1,6 +1,8 @@
 package dev.grapevine.peer;
 
 import dev.grapevine.chaincode.hosting.LaunchSettings;
+import dev.grapevine.crypto.msp.KeySource;
+import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
@@ -36,8 +38,17 @@ public record PeerOptions(NodeOptions node, PeerSettings settings, ServiceSettin
      * @throws IllegalArgumentException if the MSP directory cannot be used, or the endpoint has port 0, saying why
      */
     public static PeerOptions embedded(Path mspDirectory, MspId mspId, String endpoint, Path storage) {
+        return embedded(mspDirectory, mspId, endpoint, storage, KeySource.MSP_DIRECTORY);
+    }
+
+    /**
+     * The same with a key that is elsewhere, such as in the HSM that {@link Pkcs11Settings} describe.
+     *
+     * @throws IllegalArgumentException also if the key cannot sign, saying why
+     */
+    public static PeerOptions embedded(Path mspDirectory, MspId mspId, String endpoint, Path storage, KeySource keys) {
         return new PeerOptions(
-                NodeOptions.embedded(mspDirectory, mspId, endpoint, storage),
+                NodeOptions.embedded(mspDirectory, mspId, endpoint, storage, keys),
                 PeerSettings.replicating(endpoint),
                 ServiceSettings.defaults());
     }

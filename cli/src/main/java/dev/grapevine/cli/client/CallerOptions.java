@@ -6,10 +6,13 @@ import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cluster.Cluster;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.msp.FolderIdentity;
+import dev.grapevine.crypto.msp.KeySource;
+import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -126,13 +129,27 @@ public final class CallerOptions {
     }
 
     /**
-     * An identity from an MSP directory.
+     * An identity from an MSP directory. If its key is not there, {@code peer.BCCSP} says where it is.
      *
      * @throws CommandFailure if the identity cannot be used
      */
     public static X509SigningIdentity load(String mspId, Path mspDirectory, SignatureProvider provider) {
-        return Input.accepted(
-                X509SigningIdentity.ofDirectory(mspDirectory, new MspId(mspId), MspVersion.V3_0, provider),
-                "the MSP directory " + mspDirectory + " cannot be used");
+        String failure = "the MSP directory " + mspDirectory + " cannot be used";
+        Msp msp = Input.accepted(Msp.ofDirectory(mspDirectory, new MspId(mspId), MspVersion.V3_0, provider), failure);
+        Verdict<X509SigningIdentity> inFiles = X509SigningIdentity.ofDirectory(mspDirectory, msp, provider);
+        if (inFiles.isAccepted() || !inFiles.rejection().reason().equals("no-private-key")) {
+            return Input.accepted(inFiles, failure);
+        }
+        KeySource keys = CallerKeys.of(System.getenv());
+        if (keys.equals(KeySource.MSP_DIRECTORY)) {
+            throw new CommandFailure(
+                    failure + ": " + inFiles.rejection().detail()
+                            + ". For a key in an HSM, set peer.BCCSP in the core.yaml of FABRIC_CFG_PATH, or by CORE_PEER_BCCSP_ variables");
+        }
+        try {
+            return Input.accepted(X509SigningIdentity.ofDirectory(mspDirectory, msp, provider, keys), failure);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure("the caller's key cannot be used: " + e.getMessage());
+        }
     }
 }

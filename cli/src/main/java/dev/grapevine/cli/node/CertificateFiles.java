@@ -1,6 +1,7 @@
 package dev.grapevine.cli.node;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.TlsConfiguration;
@@ -36,7 +37,10 @@ final class CertificateFiles {
                 .filter(Files::isRegularFile);
         Stream<Path> ofTls = Stream.concat(node.tls().stream(), node.operations().tls().stream())
                 .flatMap(CertificateFiles::files);
-        return Stream.concat(ofMsp, ofTls).toList();
+        Stream<Path> ofKeys = node.keys() instanceof KeySource.KeyFiles keys
+                ? keys.directory().stream().flatMap(CertificateFiles::entries).filter(Files::isRegularFile)
+                : Stream.of();
+        return Stream.of(ofMsp, ofTls, ofKeys).flatMap(files -> files).toList();
     }
 
     /** The files in a folder, also where the folder is a link, as in containers: to follow all links of a tree may lead round in circles. */

@@ -10,6 +10,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PayloadSigner;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RefusedException;
+import dev.grapevine.proto.RemoteKey;
 import dev.grapevine.proto.Verdict;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -17,6 +18,7 @@ import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /**
@@ -46,11 +48,21 @@ public final class X509SigningIdentity implements SigningIdentity {
 
     /** The same, where the directory's MSP has been set up already. */
     public static Verdict<X509SigningIdentity> ofDirectory(Path directory, Msp msp, SignatureProvider provider) {
+        return ofDirectory(directory, msp, provider, KeySource.MSP_DIRECTORY);
+    }
+
+    /**
+     * The same, with the key from any source.
+     *
+     * @throws IllegalArgumentException if a source outside the directory cannot be used, saying why
+     */
+    public static Verdict<X509SigningIdentity> ofDirectory(
+            Path directory, Msp msp, SignatureProvider provider, KeySource keys) {
         Verdict<ByteString> certificate = Verdict.of(() -> signCert(directory));
-        return certificate.then(pem -> Verdict.of(
-                        () -> KeyFile.find(directory.resolve(MspDirectory.KEYSTORE), publicKey(pem)))
-                .then(key -> {
-                    Verdict<X509SigningIdentity> member = of(msp, pem, key, provider);
+        return certificate.then(pem -> Verdict.of(() -> keys.signerOf(
+                        publicKey(pem), directory, provider, msp.hashFamily().orElse(HashFamily.SHA2)))
+                .then(signer -> {
+                    Verdict<X509SigningIdentity> member = of(msp, pem, signer);
                     return member.isAccepted()
                             ? member
                             : Verdict.rejected(MspDirectory.withRemedy(member.rejection(), directory, pem));
@@ -65,11 +77,14 @@ public final class X509SigningIdentity implements SigningIdentity {
      */
     public static Verdict<X509SigningIdentity> of(
             Msp msp, ByteString certificatePem, PrivateKey key, SignatureProvider provider) {
+        return of(msp, certificatePem, provider.signer(key, msp.hashFamily().orElse(HashFamily.SHA2)));
+    }
+
+    private static Verdict<X509SigningIdentity> of(Msp msp, ByteString certificatePem, PayloadSigner signer) {
         SerializedIdentity asGiven = SerializedIdentity.newBuilder()
                 .setMspid(msp.id().name())
                 .setIdBytes(certificatePem)
                 .build();
-        PayloadSigner signer = provider.signer(key, msp.hashFamily().orElse(HashFamily.SHA2));
         return msp.deserialize(asGiven)
                 .then(given -> msp.deserialize(given.canonical()))
                 .then(identity -> identity.validate()
@@ -125,6 +140,23 @@ public final class X509SigningIdentity implements SigningIdentity {
             keyFits = identity.verifyAndRemember(signature, payload);
         }
         return signature;
+    }
+
+    @Override
+    public Optional<RemoteKey> remoteKey() {
+        return signer.remoteKey();
+    }
+
+    @Override
+    public CompletableFuture<ByteString> endorseAsync(ByteString payload) {
+        Optional<RemoteKey> remote = remoteKey();
+        if (remote.isEmpty()) {
+            return CompletableFuture.completedFuture(endorse(payload));
+        }
+        return remote.get().sign(payload, false).thenApply(verified -> {
+            identity.remember(verified, payload);
+            return verified;
+        });
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.grapevine.node.config;
 
+import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.node.MemberSettings;
 import dev.grapevine.proto.MspId;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param mspConfigPath the folder of its identity ({@code peer.mspConfigPath})
  * @param fileSystemPath where it keeps its data ({@code peer.fileSystemPath})
  * @param tls empty if TLS is switched off ({@code peer.tls.*})
+ * @param keys where the key of its enrollment certificate is ({@code peer.BCCSP.*})
  */
 public record NodeConfiguration(
         String id,
@@ -31,7 +33,34 @@ public record NodeConfiguration(
         Path fileSystemPath,
         Optional<TlsConfiguration> tls,
         MemberSettings settings,
-        OperationsSettings operations) {
+        OperationsSettings operations,
+        KeySource keys) {
+    /** A node whose key is in its MSP directory. */
+    public NodeConfiguration(
+            String id,
+            String networkId,
+            String listenAddress,
+            String address,
+            MspId localMspId,
+            Path mspConfigPath,
+            Path fileSystemPath,
+            Optional<TlsConfiguration> tls,
+            MemberSettings settings,
+            OperationsSettings operations) {
+        this(
+                id,
+                networkId,
+                listenAddress,
+                address,
+                localMspId,
+                mspConfigPath,
+                fileSystemPath,
+                tls,
+                settings,
+                operations,
+                KeySource.MSP_DIRECTORY);
+    }
+
     /**
      * Reads what a node without channels needs of a {@code core.yaml} and the {@code CORE_…} variables over it.
      *
@@ -62,7 +91,6 @@ public record NodeConfiguration(
 
     /** Reads it as a part of a larger configuration; the settings have the faults afterwards. */
     public static NodeConfiguration of(Settings settings) {
-        requireKeyFiles(settings);
         String address = Addresses.advertised(settings);
         Optional<TlsConfiguration> tls = TlsConfiguration.ofPeer(settings);
         return new NodeConfiguration(
@@ -75,15 +103,8 @@ public record NodeConfiguration(
                 settings.path("peer.fileSystemPath").orElse(Path.of("/var/hyperledger/production")),
                 tls,
                 new MemberReader(settings).read(address),
-                OperationsSettings.read(settings));
-    }
-
-    /** An operator who asks for an HSM must not get a peer that signs with a key file. */
-    private static void requireKeyFiles(Settings settings) {
-        String provider = settings.text("peer.BCCSP.Default", "SW");
-        if (!provider.equalsIgnoreCase("SW")) {
-            settings.fault("peer.BCCSP.Default", provider, "it must be SW; keys in an HSM (PKCS11) are not supported");
-        }
+                OperationsSettings.read(settings),
+                BccspReader.read(settings));
     }
 
     private static String listenAddress(Settings settings) {

@@ -125,8 +125,12 @@ public final class Settings {
         return asked.stream()
                 .map(YamlTree::environmentName)
                 .filter(variable -> !environment.getOrDefault(variable, "").isEmpty())
-                .map(variable -> variable + "=" + environment.get(variable))
+                .map(variable -> variable + "=" + shown(variable, environment.getOrDefault(variable, "")))
                 .toList();
+    }
+
+    private static Object shown(String variable, Object value) {
+        return variable.equals(YamlTree.environmentName(BccspReader.PIN)) ? "(hidden)" : value;
     }
 
     public void fault(String key, Object value, String right) {
@@ -142,7 +146,7 @@ public final class Settings {
             return Optional.of(Objects.requireNonNull(environment.get(variable)));
         }
         if (environment.containsKey(variable) && value.isPresent()) {
-            warnings.add(variable + " is empty, so the file's " + key + " applies: '" + value.get()
+            warnings.add(variable + " is empty, so the file's " + key + " applies: '" + shown(variable, value.get())
                     + "'. In Fabric v3 an empty variable overrides the file; unset the variable, or clear the"
                     + " key in the file");
         }

@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A YAML file laid flat: dotted keys to scalars and lists. Keys are compared without case, as Fabric's reader does. */
 public final class YamlTree {
+    private static final Pattern PIN = Pattern.compile("(?im)^[^#\\n]*\\bpin\\b[\"': \\t]*[^\"':#\\s]");
+    private static final Pattern LINE = Pattern.compile(", line (\\d+), column");
+
     private YamlTree() {}
 
     /** An order and equality of keys that knows no case. */
@@ -27,7 +31,7 @@ public final class YamlTree {
         }
         try {
             ByteString saved = ByteString.copyFrom(Files.readAllBytes(file));
-            Object root = YamlText.parse(saved);
+            Object root = parse(saved);
             if (root == null && saved.toString(StandardCharsets.ISO_8859_1).indexOf('#') < 0) {
                 throw new IllegalArgumentException("is empty");
             }
@@ -39,6 +43,25 @@ public final class YamlTree {
             return flat;
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(file.toString(), List.of("it " + e.getMessage()));
+        }
+    }
+
+    /** The parser's message quotes the lines around an error, and a PIN must not be among them. */
+    private static @Nullable Object parse(ByteString saved) {
+        try {
+            return YamlText.parse(saved);
+        } catch (IllegalArgumentException e) {
+            List<String> lines = LINE.matcher(String.valueOf(e.getMessage()))
+                    .results()
+                    .map(line -> line.group(1))
+                    .toList();
+            // Without its zero bytes, a file in UTF-16 is searched too.
+            String text = saved.toString(StandardCharsets.ISO_8859_1).replace("\0", "");
+            if (lines.isEmpty() || !PIN.matcher(text).find()) {
+                throw e;
+            }
+            throw new IllegalArgumentException("is not YAML near line " + lines.get(lines.size() - 1)
+                    + "; the lines are not quoted, because the file contains a PIN");
         }
     }
 

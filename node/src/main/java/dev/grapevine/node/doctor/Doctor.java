@@ -1,6 +1,8 @@
 package dev.grapevine.node.doctor;
 
 import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
+import dev.grapevine.crypto.pkcs11.TokenException;
 import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
@@ -72,6 +74,12 @@ public final class Doctor {
         try {
             return examination.apply(new Doctor(configuration, NodeOptions.of(configuration), resources, clock));
         } catch (IllegalArgumentException | UncheckedIOException e) {
+            if (e.getCause() instanceof TokenException) {
+                return List.of(Finding.wrong(
+                        "this peer cannot sign: " + e.getMessage(),
+                        "peer.BCCSP.PKCS11",
+                        "Check the HSM and the keys below peer.BCCSP.PKCS11."));
+            }
             return List.of(unusable(e, "peer.mspConfigPath", "peer.mspConfigPath"));
         }
     }
@@ -127,6 +135,10 @@ public final class Doctor {
     private List<Finding> surroundings(List<Contact> peers) {
         List<Finding> findings = new ArrayList<>(clock(peers));
         findings.addAll(certificates());
+        if (configuration.keys() instanceof Pkcs11Settings token) {
+            // Loading the identity has made a signature and verified it.
+            findings.add(Finding.good(token + " signs with the key of the enrollment certificate"));
+        }
         peers.forEach(peer -> findings.add(new BootstrapPeerCheck(own, peer).judge()));
         return findings;
     }

@@ -7,7 +7,10 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.SubjectTemplate;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
+import dev.grapevine.node.config.BccspReader;
 import dev.grapevine.node.config.ConfigurationException;
+import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.TlsConfiguration;
 import dev.grapevine.state.deliver.AddressOverride;
 import java.nio.file.Files;
@@ -17,6 +20,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,13 +75,44 @@ class CoreYamlTest {
     }
 
     @Test
-    void refusesKeysInAnHsmWhetherTheFileOrAVariableAsksForThem() {
-        assertThatThrownBy(() -> read(SMALLEST + "  BCCSP: {Default: PKCS11, PKCS11: {Pin: secret}}"))
-                .hasMessageContaining("peer.BCCSP.Default is 'PKCS11'")
+    void readsTheKeysOfAnHsmFromTheFileAndFromVariables() throws Exception {
+        String ski = "ab".repeat(32);
+        String yaml = SMALLEST
+                + "  BCCSP: {Default: PKCS11, PKCS11: {Library: /lib/hsm.so, Label: ForFabric, Pin: 0123, AltID: spare, KeyIds: [{SKI: "
+                + ski + ", ID: peer0}]}}";
+        assertThat(read(yaml).node().keys())
+                .isEqualTo(new Pkcs11Settings(
+                        "/lib/hsm.so", "ForFabric", "0123", Map.of(ski, "peer0"), Optional.of("spare")));
+
+        environment.put("CORE_PEER_BCCSP_PKCS11_KEYIDS", ski + " one, " + "CD".repeat(32) + " two");
+        assertThat(((Pkcs11Settings) read(yaml).node().keys()).keyIds())
+                .isEqualTo(Map.of(ski, "one", "cd".repeat(32), "two"));
+
+        environment.put("CORE_PEER_BCCSP_PKCS11_KEYIDS", "peer0");
+        assertThatThrownBy(() -> read(SMALLEST + "  BCCSP: {Default: PKCS11}"))
+                .hasMessageContainingAll(
+                        "PKCS11.Library is ''", "PKCS11.Label is ''", "PKCS11.Pin is ''", "PKCS11.KeyIds is 'peer0'");
+    }
+
+    @Test
+    void neverShowsThePin() throws Exception {
+        String yaml = SMALLEST
+                + "  BCCSP:\n    Default: PKCS11\n    PKCS11:\n      Library: a\n      Label: b\n      Pin: secret\n";
+        assertThat(read(yaml).toString()).contains("PKCS#11 token b").doesNotContain("secret");
+        assertThatThrownBy(() -> read(yaml.replace("Pin: secret", "Pin: 'secret")))
+                .hasMessageContaining("is not YAML near line")
                 .hasMessageNotContaining("secret");
 
-        environment.put("CORE_PEER_BCCSP_DEFAULT", "PKCS11");
-        assertThatThrownBy(() -> read(SMALLEST)).hasMessageContaining("keys in an HSM (PKCS11) are not supported");
+        for (String variable : List.of("secret", "")) {
+            Settings settings = new Settings(
+                    Map.of("peer.BCCSP.PKCS11.Pin", "secret"),
+                    Map.of("CORE_PEER_BCCSP_PKCS11_PIN", variable),
+                    Path.of("core.yaml"));
+            BccspReader.read(settings);
+            assertThat(settings.fromEnvironment() + " " + settings.warnings())
+                    .contains("PKCS11_PIN")
+                    .doesNotContain("secret");
+        }
     }
 
     @Test

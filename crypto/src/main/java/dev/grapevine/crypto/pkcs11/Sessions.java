@@ -1,0 +1,120 @@
+package dev.grapevine.crypto.pkcs11;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The sessions with one token. Each call has a session to itself, and a call that fails is repeated in a new session. Safe from any thread. */
+final class Sessions {
+    private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
+    private static final int ATTEMPTS = 3;
+
+    private final Cryptoki library;
+    private final String label;
+    private final String pin;
+    private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
+    private final Lock loggingIn = new ReentrantLock();
+    /** Tokens lock themselves after a few wrong PINs, so a refused PIN is never sent again. */
+    private volatile boolean pinRefused;
+
+    /** @param keys the handles of keys by their IDs, which need not outlive the session */
+    private record Session(long handle, Map<ByteString, Long> keys) {}
+
+    Sessions(Cryptoki library, String label, String pin) {
+        this.library = library;
+        this.label = label;
+        this.pin = pin;
+    }
+
+    /**
+     * Signs a digest, and waits for the token.
+     *
+     * @param finish encodes and verifies the token's result; throws {@link TokenException} if that is wrong
+     */
+    ByteString sign(ByteString keyId, ByteString digest, UnaryOperator<ByteString> finish) {
+        Session reused = idle.poll();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return sign(attempt == 1 && reused != null ? reused : open(), keyId, digest, finish);
+            } catch (TokenException e) {
+                if (attempt == ATTEMPTS || pinRefused) {
+                    throw e;
+                }
+                LOG.debug("Signing again in a new PKCS#11 session: reason={}", e.getMessage());
+                closeIdle();
+            }
+        }
+    }
+
+    private ByteString sign(Session session, ByteString keyId, ByteString digest, UnaryOperator<ByteString> finish) {
+        try {
+            long key = session.keys().computeIfAbsent(keyId, id -> find(session, id));
+            ByteString signature = finish.apply(library.sign(session.handle(), key, digest));
+            idle.push(session);
+            return signature;
+        } catch (RuntimeException e) {
+            library.closeSession(session.handle());
+            throw e;
+        }
+    }
+
+    private long find(Session session, ByteString id) {
+        return library.findPrivateKey(session.handle(), id)
+                .orElseThrow(
+                        () -> new TokenException(
+                                "the token " + label + " has no private key with the CKA_ID "
+                                        + HexFormat.of().formatHex(id.toByteArray())
+                                        + " (hexadecimal); if the key has another ID, set peer.BCCSP.PKCS11.AltID or peer.BCCSP.PKCS11.KeyIds"));
+    }
+
+    private Session open() {
+        long handle = library.openSession(label);
+        try {
+            login(handle);
+            return new Session(handle, new HashMap<>());
+        } catch (RuntimeException e) {
+            library.closeSession(handle);
+            throw e;
+        }
+    }
+
+    /** Logins take turns, so that a wrong PIN is tried only once. A login that hangs holds up the others only briefly. */
+    private void login(long session) {
+        boolean locked = false;
+        try {
+            locked = loggingIn.tryLock(2, TimeUnit.SECONDS);
+            if (pinRefused || !library.login(session, pin)) {
+                pinRefused = true;
+                throw new TokenException(
+                        "the token " + label + " has refused the PIN; correct peer.BCCSP.PKCS11.Pin and start again");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TokenException("the login to the token " + label + " was interrupted");
+        } finally {
+            if (locked) {
+                loggingIn.unlock();
+            }
+        }
+    }
+
+    /** Closes the sessions that are not in use, because whatever has broken one session has probably broken them too. */
+    void closeIdle() {
+        List<Session> closing = new ArrayList<>();
+        for (Session session = idle.poll(); session != null; session = idle.poll()) {
+            closing.add(session);
+        }
+        closing.forEach(session -> library.closeSession(session.handle()));
+    }
+}

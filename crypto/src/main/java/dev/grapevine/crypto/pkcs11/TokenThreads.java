@@ -1,0 +1,139 @@
+package dev.grapevine.crypto.pkcs11;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Makes the calls to one token on threads of their own. Urgent calls have their own lane, so that gossip never waits behind endorsements.
+ *
+ * <p>A native call cannot be interrupted. After a timeout its thread is abandoned, and the token counts as hanging until any call returns. Calls
+ * then fail at once, except for a trial now and then, so that abandoned threads do not pile up. Safe from any thread.
+ */
+final class TokenThreads {
+    static final int URGENT_CALLS = 4;
+    static final int OTHER_CALLS = 16;
+    static final int MAX_WAITING = 10_000;
+    /** The pause between trials grows by one timeout for so many abandoned threads. */
+    private static final int ABANDONED_PER_PAUSE = 20;
+
+    private final Executor threads = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "grapevine-token");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final Lane urgentLane = new Lane(URGENT_CALLS);
+    private final Lane otherLane = new Lane(OTHER_CALLS);
+    private final Runnable afterTimeout;
+
+    private int abandoned;
+    private boolean hanging;
+    private long nextTrial;
+
+    private record Call<T>(Supplier<T> work, Duration timeout, CompletableFuture<T> result) {}
+
+    private static final class Lane {
+        private final Queue<Call<?>> waiting = new ArrayDeque<>();
+        private int free;
+
+        Lane(int free) {
+            this.free = free;
+        }
+    }
+
+    /** @param afterTimeout run on one of these threads when the token begins to hang */
+    TokenThreads(Runnable afterTimeout) {
+        this.afterTimeout = afterTimeout;
+    }
+
+    /** @param timeout counts from the start of the work */
+    synchronized <T> CompletableFuture<T> call(boolean urgent, Duration timeout, Supplier<T> work) {
+        Lane lane = urgent ? urgentLane : otherLane;
+        if (hanging && System.nanoTime() - nextTrial < 0) {
+            return CompletableFuture.failedFuture(silence(timeout));
+        }
+        if (lane.waiting.size() >= MAX_WAITING) {
+            return CompletableFuture.failedFuture(
+                    new RejectedExecutionException(MAX_WAITING + " signatures are waiting for the PKCS#11 token"));
+        }
+        postponeTrial(timeout);
+        Call<T> call = new Call<>(work, timeout, new CompletableFuture<>());
+        lane.waiting.add(call);
+        startNext(lane);
+        return call.result();
+    }
+
+    private void postponeTrial(Duration timeout) {
+        nextTrial = System.nanoTime() + timeout.toNanos() * (1 + abandoned / ABANDONED_PER_PAUSE);
+    }
+
+    private synchronized void startNext(Lane lane) {
+        if (lane.free > 0 && !lane.waiting.isEmpty()) {
+            lane.free--;
+            Call<?> call = lane.waiting.remove();
+            threads.execute(() -> run(lane, call));
+        }
+    }
+
+    private <T> void run(Lane lane, Call<T> call) {
+        CompletableFuture<Boolean> returned = new CompletableFuture<>();
+        CompletableFuture<?> unused = returned.completeOnTimeout(
+                        false, call.timeout().toNanos(), TimeUnit.NANOSECONDS)
+                .thenAccept(inTime -> {
+                    if (!inTime) {
+                        // The thread of the timeout is shared by the whole JVM, so the callers' code must not run on
+                        // it.
+                        threads.execute(() -> giveUp(lane, call));
+                    }
+                });
+        Runnable complete;
+        try {
+            T value = call.work().get();
+            complete = () -> call.result().complete(value);
+        } catch (RuntimeException | Error e) {
+            complete = () -> call.result().completeExceptionally(e);
+        }
+        boolean inTime = returned.complete(true);
+        finish(lane, inTime);
+        if (inTime) {
+            complete.run();
+        }
+    }
+
+    private synchronized void finish(Lane lane, boolean inTime) {
+        hanging = false;
+        if (inTime) {
+            lane.free++;
+            startNext(lane);
+        } else {
+            abandoned--;
+        }
+    }
+
+    private void giveUp(Lane lane, Call<?> late) {
+        List<Call<?>> failed = new ArrayList<>(List.of(late));
+        synchronized (this) {
+            abandoned++;
+            lane.free++;
+            if (!hanging) {
+                threads.execute(afterTimeout);
+            }
+            hanging = true;
+            failed.addAll(lane.waiting);
+            lane.waiting.clear();
+        }
+        failed.forEach(call -> call.result().completeExceptionally(silence(late.timeout())));
+    }
+
+    private static TokenException silence(Duration timeout) {
+        return new TokenException("the PKCS#11 token did not respond within " + timeout.toMillis() + " ms");
+    }
+}
