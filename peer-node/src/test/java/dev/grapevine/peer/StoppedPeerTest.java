@@ -258,9 +258,10 @@ class StoppedPeerTest {
     }
 
     @Test
-    void aRepeatedResetFinishesOneThatWasKilledAfterItRecordedAHeight() throws Exception {
+    void aRepeatedResetFinishesOneThatWasKilledAfterItRecordedAHeightAndDroppedTheState() throws Exception {
         List<Block> blocks = takeOver();
         new PreResetHeight(data.resolve("ledgers/lab")).raise(31);
+        change(StoppedPeer::rebuildDatabases);
 
         change(StoppedPeer::reset);
         change(StoppedPeer::reset);

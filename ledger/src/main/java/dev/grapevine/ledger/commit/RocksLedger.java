@@ -78,7 +78,8 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.privateData = validation == null ? null : validation.privateData(chain::height, loop, readers);
         this.snapshots =
                 validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
-        this.pruner = validation == null ? null : validation.pruner(chain, this::requirePrunable, this::changed);
+        this.pruner =
+                validation == null ? null : validation.pruner(chain, this::currentState, privateData, this::changed);
         BlockWriter writer = validation == null
                 ? (next, validated) -> store.write(next.block().block())
                 : validation;
@@ -296,14 +297,6 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     /** Removes old blocks; empty if the ledger does not validate. */
     public Optional<Pruner> pruner() {
         return Optional.ofNullable(pruner);
-    }
-
-    private void requirePrunable() {
-        ChannelState unused = currentState();
-        if (privateData != null && !privateData.hasListedAllMissing()) {
-            throw new IllegalStateException("the blocks of channel " + channel
-                    + " are being searched for missing private data; try again later");
-        }
     }
 
     private void changed() {

@@ -31,7 +31,6 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,6 +65,7 @@ final class Validation implements BlockWriter {
     private final @Nullable PrivateTables privateTables;
     private final RocksStateStore state;
     private final ChannelIndexes indexes;
+    private final RollbackRecovery recovery;
     private final ClaimComparison claims;
     private final TransactionCounts counts;
     private final Consumer<List<ValidatedBlock>> listener;
@@ -99,15 +99,8 @@ final class Validation implements BlockWriter {
         this.judged = chain.judgedHeight();
         this.validator = begin();
         this.backlog = new ValidationRun(validator, settings.workers());
-        checkRecovery();
-        if (chain.preResetHeight() > 0) {
-            LOG.warn(
-                    "Endorsement is blocked until a channel has its height from before a rollback: channel={} height={}"
-                            + " neededHeight={}",
-                    channel,
-                    chain.height(),
-                    chain.preResetHeight());
-        }
+        this.recovery = new RollbackRecovery(channel, chain);
+        recovery.begin(judged);
     }
 
     @Override
@@ -198,8 +191,8 @@ final class Validation implements BlockWriter {
     }
 
     /** The pruning of the channel, with the arguments of {@link Pruner}. */
-    Pruner pruner(Chain durable, Runnable requireReady, Runnable onPruned) {
-        return new Pruner(channel, state, durable, requireReady, onPruned);
+    Pruner pruner(Chain durable, Runnable requireState, @Nullable ChannelPrivateData data, Runnable onPruned) {
+        return new Pruner(channel, state, durable, requireState, data, onPruned);
     }
 
     /** Begins with the part of a block's validation that needs no state; null if the workers refuse it. On any thread. */
@@ -265,24 +258,11 @@ final class Validation implements BlockWriter {
     @Override
     public void publish() {
         judged = Math.max(judged, state.savepoint().height());
-        checkRecovery();
+        recovery.check(settledHeight());
         decided.forEach(block -> claims.compare(block, hasComparableHashes(0)));
         decided.forEach(counts::count);
         listener.accept(List.copyOf(decided));
         decided.clear();
-    }
-
-    private void checkRecovery() {
-        long needed = chain.preResetHeight();
-        if (needed > 0 && Math.min(chain.height(), settledHeight()) >= needed) {
-            try {
-                chain.clearPreResetHeight();
-            } catch (IOException e) {
-                LOG.warn(
-                        "Cannot delete the height from before a rollback: channel={} reason={}", channel, e.toString());
-            }
-            LOG.info("A channel has its height from before a rollback again: channel={} height={}", channel, needed);
-        }
     }
 
     /**

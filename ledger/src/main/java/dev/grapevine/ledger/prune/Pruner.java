@@ -3,6 +3,7 @@ package dev.grapevine.ledger.prune;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.rocks.ManualCompaction;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.statedb.DetachedHistory;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.hyperledger.fabric.protos.common.Block;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,21 +37,29 @@ public final class Pruner implements AutoCloseable {
     private final RocksStateStore state;
     private final BlockStore store;
     private final Chain chain;
-    private final Runnable requireReady;
+    private final Runnable requireState;
+    private final @Nullable ChannelPrivateData privateData;
     private final Runnable onPruned;
     private final ManualCompaction compaction;
     private final Lock turn = new ReentrantLock();
 
     /**
-     * @param requireReady throws an {@link IllegalStateException} while anything still needs the old blocks
+     * @param requireState throws an {@link IllegalStateException} unless all blocks are in the state
      * @param onPruned runs whenever the chain begins at a later block
      */
-    public Pruner(ChannelId channel, RocksStateStore state, Chain chain, Runnable requireReady, Runnable onPruned) {
+    public Pruner(
+            ChannelId channel,
+            RocksStateStore state,
+            Chain chain,
+            Runnable requireState,
+            @Nullable ChannelPrivateData privateData,
+            Runnable onPruned) {
         this.channel = channel;
         this.state = state;
         this.store = state.chain();
         this.chain = chain;
-        this.requireReady = requireReady;
+        this.requireState = requireState;
+        this.privateData = privateData;
         this.onPruned = onPruned;
         this.compaction = new ManualCompaction(store);
     }
@@ -98,7 +108,7 @@ public final class Pruner implements AutoCloseable {
     }
 
     private PruneSummary inTurn(long below, Job job) throws IOException {
-        requireReady.run();
+        requireReady();
         long last = chain.height() - 1;
         if (Long.compareUnsigned(below, last) > 0) {
             throw new IllegalArgumentException("the last block of channel " + channel + " is " + last
@@ -111,6 +121,15 @@ public final class Pruner implements AutoCloseable {
             return job.run();
         } finally {
             turn.unlock();
+        }
+    }
+
+    /** A rebuild and the scan for missing private data read the old blocks. */
+    private void requireReady() {
+        requireState.run();
+        if (privateData != null && !privateData.hasListedAllMissing()) {
+            throw new IllegalStateException("the blocks of channel " + channel
+                    + " are being searched for missing private data; try again later");
         }
     }
 
@@ -160,7 +179,7 @@ public final class Pruner implements AutoCloseable {
         private Slice read() {
             // In this order, so that a rebuild fails either the check or the write of the history.
             DetachedHistory history = new DetachedHistory(state);
-            requireReady.run();
+            requireReady();
             List<Block> blocks = new ArrayList<>();
             long bytes = 0;
             for (; next < below && bytes < SLICE_BYTES; next++) {
@@ -195,7 +214,7 @@ public final class Pruner implements AutoCloseable {
                     LastBlock.of(slice.blocks().get(slice.blocks().size() - 1).getHeader());
             Runnable sync = store.laterSync();
             state.exclusively(() -> {
-                requireReady.run();
+                requireReady();
                 if (chain.first() != first) {
                     throw new IllegalStateException("the ledger was reopened during the pruning; try again");
                 }

@@ -34,6 +34,7 @@ import dev.grapevine.bank.operations.Discover;
 import dev.grapevine.bank.operations.HealthCheck;
 import dev.grapevine.bank.operations.HistoryQuery;
 import dev.grapevine.bank.operations.Operation;
+import dev.grapevine.bank.operations.Prune;
 import dev.grapevine.bank.operations.Purge;
 import dev.grapevine.bank.operations.RangeSum;
 import dev.grapevine.bank.operations.Resubmit;
@@ -66,6 +67,7 @@ final class Catalogue {
                 new Weighted(2, new Resubmit()),
                 new Weighted(1, new TakeSnapshot()),
                 new Weighted(1, new TakeBackup()),
+                new Weighted(1, new Prune()),
                 new Weighted(1, new Discover()),
                 new Weighted(0, new AwaitEvent()),
                 new Weighted(0, new AwaitAnswers()),

@@ -36,7 +36,7 @@ public final class HistoryFollowsFromChain implements Check {
         return LongStream.rangeClosed(read.minHeight(), read.maxHeight())
                 .anyMatch(height -> changes.stream()
                         .filter(change -> change.block() < height
-                                && change.block() >= read.peer().firstBlock())
+                                && change.block() >= read.peer().historyFrom())
                         .limit(LIMIT)
                         .map(change -> change.intent().transactionId())
                         .toList()

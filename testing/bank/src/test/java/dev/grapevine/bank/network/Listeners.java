@@ -49,6 +49,11 @@ public final class Listeners implements AutoCloseable {
         return height;
     }
 
+    /** The lowest block from which a listener may resume; negative before the first event. */
+    public long checkpoint() {
+        return Math.min(height, lastEventBlock);
+    }
+
     /** Waits until both listeners have reached a block with an event of the bank, and throws if they do not. */
     public void awaitEventsOf(long block) {
         if (!Await.within(Client.TIMEOUT, () -> height > block && lastEventBlock >= block)) {
@@ -98,8 +103,9 @@ public final class Listeners implements AutoCloseable {
 
     /** Records the peer's stored blocks once more, so that the checks see what has survived the faults. */
     void readAgain(long untilHeight) {
-        long[] next = {peer.id().firstBlock()};
+        long[] next = {0};
         Await.success("reading the chain of " + peer, () -> {
+            next[0] = Math.max(next[0], peer.firstServedBlock());
             try (CloseableIterator<Block> blocks = peer.client()
                     .channel()
                     .newBlockEventsRequest()

@@ -117,7 +117,7 @@ public final class Network implements AutoCloseable {
         peer.launch(launched.get(organisations.indexOf(original.organisation())), leader);
         peer.awaitStarted();
         Deployment.CHAINCODES.forEach(chaincode -> deployment.serve(chaincode, peer));
-        peer.listen();
+        peer.listen(original.id().historyFrom());
         joined.add(peer);
     }
 

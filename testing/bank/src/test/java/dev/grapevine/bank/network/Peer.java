@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,7 @@ public final class Peer implements AutoCloseable {
     private final Backups backups = new Backups(this);
     private volatile @Nullable PeerProcess process;
     private volatile PeerId id;
+    private final AtomicLong prunedBelow = new AtomicLong();
 
     Peer(Network network, String name, Organisation organisation) throws IOException {
         this.network = network;
@@ -180,9 +182,14 @@ public final class Peer implements AutoCloseable {
 
     /** Starts the listeners, once the peer has joined the channel. */
     void listen() {
+        listen(Long.MAX_VALUE);
+    }
+
+    /** @param historyFrom the block at which the history in the peer's backup begins */
+    void listen(long historyFrom) {
         long firstBlock = Await.result(
                 "joining " + name, () -> PeerClient.firstBlock(new PeerClient(admin).info(Network.CHANNEL.name())));
-        id = new PeerId(name, firstBlock);
+        id = new PeerId(name, firstBlock, Math.min(firstBlock, historyFrom));
         listeners.start();
     }
 
@@ -252,6 +259,16 @@ public final class Peer implements AutoCloseable {
 
     public PeerId id() {
         return id;
+    }
+
+    /** Records that the peer is about to be asked to prune. */
+    public void mayPruneBelow(long block) {
+        prunedBelow.accumulateAndGet(block, Math::max);
+    }
+
+    /** The first block that the peer must still serve. */
+    public long firstServedBlock() {
+        return Math.max(id.firstBlock(), prunedBelow.get());
     }
 
     public Network network() {

@@ -39,7 +39,7 @@ public final class Purge implements Operation {
         Call read = Call.of(BankContract.BANK, "read", Book.PRIVATE.name(), secret.key());
         boolean readable = !peer.client().propose(read).join().isEmpty();
         record(secret, peer, "the chaincode", minHeight, readable);
-        if (secret.storeBlock() >= peer.id().firstBlock()) {
+        if (secret.storeBlock() >= peer.firstServedBlock()) {
             record(secret, peer, "DeliverWithPrivateData", minHeight, isDelivered(secret, peer));
         }
     }

@@ -3,6 +3,9 @@ package dev.grapevine.interop.chaincode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
+import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.hyperledger.fabric.protos.peer.GetHistoryForKey;
+import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /** The functions of the chaincode. */
@@ -36,6 +39,7 @@ final class SampleContract {
                 ByteString.copyFromUtf8(Boolean.toString(!call.get(PUBLIC, key).isEmpty()));
             case "put" -> put(call, key, arguments.get(2));
             case "add" -> add(call, key, Long.parseLong(arguments.get(2)));
+            case "history" -> history(call, key);
             case "keep" -> keep(call, key);
             case "recall" -> existing(call.get(SHARED, key), key);
             case "hide" -> hide(call, arguments.get(1), Integer.parseInt(arguments.get(2)));
@@ -43,6 +47,14 @@ final class SampleContract {
             case "documents" -> DocumentPrograms.run(call, arguments.subList(1, arguments.size()));
             default -> throw new IllegalArgumentException("there is no function " + arguments.get(0));
         };
+    }
+
+    /** The first hundred changes of a key, without the ID that each peer gives its iterator. */
+    private static ByteString history(Simulation call, String key) throws InvalidProtocolBufferException {
+        ByteString changes = call.ask(
+                ChaincodeMessage.Type.GET_HISTORY_FOR_KEY,
+                GetHistoryForKey.newBuilder().setKey(key).build());
+        return QueryResponse.parseFrom(changes).toBuilder().clearId().build().toByteString();
     }
 
     private static ByteString existing(ByteString value, String key) {
