@@ -85,11 +85,18 @@ final class Multiples {
     void addTo(PointSum sum, BigInteger scalar) {
         byte[] doubled = BigIntegers.asUnsignedByteArray(SCALAR_BYTES, scalar.shiftLeft(1));
         for (int row = 0; row < rows.length; row++) {
+            sum.prefetch(rows[row], Math.max(0, offset(digit(doubled, row * width))));
+        }
+        for (int row = 0; row < rows.length; row++) {
             int digit = digit(doubled, row * width);
             if (digit != 0) {
-                sum.add(rows[row], (Math.abs(digit) - 1) * PointSum.POINT_INTS, digit < 0);
+                sum.add(rows[row], offset(digit), digit < 0);
             }
         }
+    }
+
+    private static int offset(int digit) {
+        return (Math.abs(digit) - 1) * PointSum.POINT_INTS;
     }
 
     /** Booth's recoding reads a digit's bits as a signed number, and adds the sign bit of the digit below. The doubling puts a zero below the first. */

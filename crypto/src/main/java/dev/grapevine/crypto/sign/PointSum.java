@@ -62,6 +62,12 @@ final class PointSum {
         exceptional = false;
     }
 
+    /** Loads a stored point into the CPU's cache. The cache misses of many such calls overlap, whereas those of {@link #add} follow each other. */
+    void prefetch(int[] points, int offset) {
+        // The result is kept only so that the compiler keeps the reads.
+        slope[0] ^= points[offset] ^ points[offset + POINT_INTS - 1];
+    }
+
     /** Appends the stored point at an offset, or its negative, as a term. */
     void add(int[] points, int offset, boolean negative) {
         if (size == terms.length) {
