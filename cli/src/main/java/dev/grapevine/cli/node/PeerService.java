@@ -192,6 +192,10 @@ final class PeerService implements AutoCloseable {
             return;
         }
         LOG.info("Found new certificates; restarting the peer with them");
+        if (probes == Probes.FABRIC) {
+            // Stopping chaincode can take longer than a liveness probe tolerates a closed endpoint.
+            peer.close();
+        }
         stop();
         taken = now;
         peer = create(renewed.value());

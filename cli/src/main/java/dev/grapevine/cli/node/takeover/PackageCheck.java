@@ -9,9 +9,11 @@ import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.PackageFolder;
 import dev.grapevine.chaincode.install.PackageIndexes;
+import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.docker.DockerSettings;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,12 +31,16 @@ final class PackageCheck {
     private static final String DOCKER = "vm.endpoint";
 
     private final LaunchSettings launch;
+    private final long largestRequest;
     private final Map<String, String> environment;
     private final List<IndexDefinition> indexes = new ArrayList<>();
     private final List<PackageId> forDocker = new ArrayList<>();
 
-    PackageCheck(LaunchSettings launch, Map<String, String> environment) {
-        this.launch = launch;
+    PackageCheck(PeerConfiguration configuration, Map<String, String> environment) {
+        this.launch = configuration.services().chaincode().launch();
+        this.largestRequest = AdmissionLimits.ofProcess(
+                        configuration.settings().comm().transport().incompleteRequestBytes())
+                .bytes();
         this.environment = environment;
     }
 
@@ -84,6 +90,13 @@ final class PackageCheck {
                         .forEach(error -> findings.add(Finding.note(
                                 "package " + id + " has an index that Grapevine skips: " + error, "", "")));
                 launcher(source, kept).ifPresent(findings::add);
+                if (source.file().size() > largestRequest) {
+                    findings.add(Finding.note(
+                            "package " + id + " can run, but a new version of its size could not be installed",
+                            "peer.limits.incompleteRequestBytes",
+                            "Raise peer.limits.incompleteRequestBytes above "
+                                    + source.file().size() + ", and the heap to eight times as much."));
+                }
             } catch (IOException | UncheckedIOException e) {
                 findings.add(Finding.wrong("package " + id + " cannot be used: " + Printable.reason(e), "", ""));
             }

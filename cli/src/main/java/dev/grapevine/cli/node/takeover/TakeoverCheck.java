@@ -58,8 +58,7 @@ public final class TakeoverCheck {
     /** Runs all checks, which reads every block once. */
     public List<Finding> run() {
         Path snapshots = configuration.services().snapshots().orElse(directory.resolve("snapshots"));
-        PackageCheck packages =
-                new PackageCheck(configuration.services().chaincode().launch(), environment);
+        PackageCheck packages = new PackageCheck(configuration, environment);
         checkSettings();
         checkIdentity();
         checkProcess();

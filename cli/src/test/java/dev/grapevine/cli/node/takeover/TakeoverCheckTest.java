@@ -18,8 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,6 +141,25 @@ class TakeoverCheckTest {
         }
 
         assertThat(obstacles()).singleElement().asString().contains("whose bin/run is not available");
+    }
+
+    @Test
+    void mentionsPackagesThatAreTooLargeToInstallAgain() throws Exception {
+        variables.put("CORE_PEER_LIMITS_INCOMPLETEREQUESTBYTES", "1MB");
+        byte[] noise = new byte[1 << 20];
+        new Random(1).nextBytes(noise);
+        install(
+                "ccaas",
+                Map.of(
+                        "connection.json",
+                        "{\"address\": \"a:1\"}",
+                        "noise",
+                        HexFormat.of().formatHex(noise)));
+
+        assertThat(new TakeoverCheck(GoPeerSettings.read(coreYaml, variables), variables).run())
+                .filteredOn(finding -> finding.key().equals("peer.limits.incompleteRequestBytes"))
+                .singleElement()
+                .matches(finding -> !finding.isWrong() && finding.what().contains("shop:"));
     }
 
     private void install(String type, Map<String, String> files) throws Exception {
