@@ -130,13 +130,13 @@ class ClientCommandsTest {
         return new ObjectMapper().readTree(network.discover(peer, query[0], more));
     }
 
-    /** The lifecycle is a chaincode that every Go peer runs. */
+    /** The lifecycle is a chaincode that every peer runs. */
     @Test
     void endorsersAreThoseThatAGoPeerNames() throws JsonProcessingException {
         Await.until(SOON, "the same endorsers", () -> endorsers(node).equals(endorsers(goPeer)));
         assertThat(endorsers(node))
                 .containsExactly(Set.of(
-                        Set.of(network.peer0().address(), network.peer1().address()),
+                        Set.of(network.peer0().address(), network.peer1().address(), node.address()),
                         Set.of(network.peer0OfOrg2().address())));
 
         Command.Result ours = unknownChaincode(node);
