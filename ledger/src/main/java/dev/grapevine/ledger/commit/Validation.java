@@ -70,6 +70,7 @@ final class Validation implements BlockWriter {
     private final TransactionCounts counts;
     private final Consumer<List<ValidatedBlock>> listener;
     private final List<ValidatedBlock> decided = new ArrayList<>();
+    private final boolean beganWithSnapshot;
     private volatile long judged;
     private volatile BlockValidator validator;
     private ValidationRun backlog;
@@ -96,6 +97,9 @@ final class Validation implements BlockWriter {
         this.privateTables = stores.privateTables();
         this.indexes = stores.indexes();
         this.listener = listener;
+        // A pruned chain begins later too, but it has kept the validation codes of its first blocks.
+        this.beganWithSnapshot = chain.base().height() > 0
+                && chain.get(Table.VERDICTS, Keys.number(0)).isEmpty();
         this.judged = chain.judgedHeight();
         this.validator = begin();
         this.backlog = new ValidationRun(validator, settings.workers());
@@ -271,7 +275,7 @@ final class Validation implements BlockWriter {
      */
     boolean hasComparableHashes(long height) {
         return settings.database() != StateDatabase.COUCHDB
-                || (validatedHeight() >= height && chain.base().height() == 0 && !state.hasAnyMetadata());
+                || (validatedHeight() >= height && !beganWithSnapshot && !state.hasAnyMetadata());
     }
 
     /** Number of blocks that are worked into the state. */

@@ -6,13 +6,18 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.update.Updates;
+import dev.grapevine.proto.Meters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToIntFunction;
 import org.hyperledger.fabric.protos.common.Block;
@@ -73,6 +78,27 @@ class ClaimComparisonTest {
         }
         try (DocumentLedger restarted = new DocumentLedger(root)) {
             assertThat(restarted.ledger.hasComparableCommitHashes()).isFalse();
+        }
+    }
+
+    @Test
+    void withCouchDbHashesCountAfterPruningButNotAfterASnapshot(@TempDir Path root, @TempDir Path other)
+            throws IOException {
+        try (DocumentLedger peer = new DocumentLedger(root);
+                LedgerDirectory directory = LedgerDirectory.open(other, Meters.NONE)) {
+            directory.create(Snapshot.open(peer.snapshot(root)), DocumentLedger.SETTINGS);
+            peer.change(1);
+        }
+        try (BlockStore chain =
+                BlockStore.open(HandmadeChannel.NAME, ChannelFolders.open(root).of(HandmadeChannel.NAME))) {
+            chain.prune(chain.lastBlock(1), Optional.of(new HandmadeChannel().genesis()), (open, batch) -> {});
+            chain.sync();
+        }
+
+        try (DocumentLedger pruned = new DocumentLedger(root);
+                DocumentLedger joined = new DocumentLedger(other)) {
+            assertThat(pruned.ledger.hasComparableCommitHashes()).isTrue();
+            assertThat(joined.ledger.hasComparableCommitHashes()).isFalse();
         }
     }
 

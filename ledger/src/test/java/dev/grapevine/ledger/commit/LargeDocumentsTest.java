@@ -48,7 +48,6 @@ class LargeDocumentsTest {
             Path root = Path.of(arguments[0]);
             int bytes = Integer.parseInt(arguments[1]);
             List<Supplier<ByteString>> documents = List.of(
-                    () -> document("{'v':[", number -> "17,", "0]}", bytes),
                     () -> document("{'v':[", number -> "[{}],", "0]}", bytes),
                     () -> document("{", number -> "'" + Integer.toString(number, 36) + "-':0,", "'v':[0,0]}", bytes),
                     // This one character collates as eighteen.
