@@ -12,6 +12,7 @@ import dev.grapevine.data.Scope;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
+import dev.grapevine.ledger.query.QueryExecution;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.storage.FileDataStorage;
@@ -123,6 +124,12 @@ class EarlierVersionsTest {
                             .results())
                     .map(KeyValue::key)
                     .containsExactly("a");
+            // Its indexes have sort keys of an earlier version, and are built again.
+            eventually(() -> assertThat(ledger.query("notes", "{\"selector\":{\"n\":2}}", 10, "")
+                            .join()
+                            .execution())
+                    .extracting(QueryExecution::access, QueryExecution::results)
+                    .containsExactly(QueryExecution.Access.INDEX, 1L));
             assertThat(channel.ledger()
                             .indexes()
                             .orElseThrow()
