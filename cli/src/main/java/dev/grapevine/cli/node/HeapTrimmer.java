@@ -21,7 +21,7 @@ final class HeapTrimmer {
     private static final long CALM_MILLIS = INTERVAL.toMillis() / 100;
 
     /** A smaller gain is not worth the pause. */
-    private static final long LEAST_GROWTH = 32 << 20;
+    private static final long LEAST_GROWTH = 16 << 20;
 
     /** If the load needs the memory again and again, the wait between two collections doubles up to about an hour. */
     private static final int MOST_INTERVALS = 180;

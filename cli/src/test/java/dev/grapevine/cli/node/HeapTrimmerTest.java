@@ -27,7 +27,7 @@ class HeapTrimmerTest {
 
     @Test
     void theHeapShrinksOnceAfterABurstAndNeverDuringIt() {
-        pass(10, 40 * MIB, 0);
+        pass(10, 36 * MIB, 0);
         pass(10, 140 * MIB, 1_000);
         assertThat(collections).isZero();
 
