@@ -328,7 +328,10 @@ class PrivateDataOnPeersTest {
                 .containsOnly("peer10/ledgers/lab/chain", "peer11/ledgers/lab/chain");
         assertThat(member.storage().resolve("snapshots/completed/lab")).isNotEmptyDirectory();
         assertThat(disclosures.said)
-                .anyMatch(line -> line.contains("removed the key with the hash"))
+                .anyMatch(line -> line.matches("Purging private data from private data storage channel=lab"
+                        + " chaincode=\\S+ collection=\\S+ keyHash=\\p{XDigit}{64} blockNum=\\d+ tranNum=0"))
+                .anyMatch(line ->
+                        line.startsWith("Purged private data from private data storage channel=lab numKeysPurged=1 "))
                 .noneMatch(line -> line.contains(MARK));
     }
 }

@@ -143,15 +143,14 @@ final class PrivateBatch {
         return keys;
     }
 
-    /** Removes the value of a key hash, and returns the plain key. Few hashes have a value here, and a tombstone takes space too. */
-    Optional<ByteString> removeValue(Space collection, ByteString keyHash) throws RocksDBException {
+    /** Removes the value of a key hash. Few hashes have a value here, and a tombstone takes space too. */
+    void removeValue(Space collection, ByteString keyHash) throws RocksDBException {
         byte[] key = StateKeys.entry(collection, keyHash);
         byte[] row = TableRows.get(open, Table.PRIVATE_KEYS, key);
         if (row != null) {
             batch.delete(open.of(Table.PRIVATE_KEYS), key);
             stateWrite.reportPrivate(collection, PrivateRows.keyOf(row), ByteString.EMPTY);
         }
-        return Optional.ofNullable(row).map(PrivateRows::keyOf);
     }
 
     void markPurged(Space collection, ByteString keyHash, Height place) throws RocksDBException {

@@ -14,11 +14,12 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Hex;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +28,15 @@ import org.slf4j.LoggerFactory;
 final class Purges {
     private static final Logger LOG = LoggerFactory.getLogger(Purges.class);
 
+    /** The keys that are logged without quotation marks. */
+    private static final Pattern PLAIN = Pattern.compile("[^ =\\\\]+");
+
     private final PrivateTables tables;
     private final PrivateBatch changes;
     /** Each key with the place of the last transaction that purges it. */
     private final Map<Purged, Height> keys = new HashMap<>();
-    /** The plain keys, as far as this peer had them. */
-    private final Map<Purged, ByteString> known = new HashMap<>();
+
+    private int removedWrites;
 
     private record Purged(Space collection, ByteString hash) {}
 
@@ -70,11 +74,11 @@ final class Purges {
         if (keys.isEmpty()) {
             return;
         }
-        Set<SetId> sets = new HashSet<>();
+        Set<SetId> sets = new TreeSet<>();
         for (var purge : keys.entrySet()) {
             Purged key = purge.getKey();
             tables.lastPurge = purge.getValue().block();
-            changes.removeValue(key.collection(), key.hash()).ifPresent(plain -> known.put(key, plain));
+            changes.removeValue(key.collection(), key.hash());
             byte[] row = StateKeys.entry(key.collection(), key.hash());
             TableRows.each(changes.open, Table.PRIVATE_KEYS, row, (mention, mark) -> {
                 boolean isOfKey = mention.length == row.length + PrivateRows.PLACE_BYTES;
@@ -89,7 +93,11 @@ final class Purges {
             trim(set);
         }
         Erasure.order(changes, tables.now());
-        known.forEach(this::log);
+        LOG.info(
+                "Purged private data from private data storage channel={} numKeysPurged={} numPrivateDataStoreRecordsPurged={}",
+                tables.channel,
+                keys.size(),
+                removedWrites);
     }
 
     private void trim(SetId id) throws RocksDBException {
@@ -98,7 +106,7 @@ final class Purges {
         if (set.isPresent()) {
             set.get().writes().stream()
                     .filter(write -> isPurged(id, write.keyHash()))
-                    .forEach(write -> known.put(new Purged(id.collection(), write.keyHash()), write.key()));
+                    .forEach(write -> log(id, write.key(), write.keyHash()));
             // The set's expiry is noted already.
             changes.store(id, set.get().only(key -> !isPurged(id, key)), 0);
         } else if (note.isPresent()) {
@@ -110,15 +118,21 @@ final class Purges {
         }
     }
 
-    private void log(Purged key, ByteString plain) {
+    /** Logs the audit record of one removed write. Both lines of this class have Fabric's words and fields. */
+    private void log(SetId set, ByteString key, ByteString keyHash) {
+        removedWrites++;
         LOG.info(
-                "Purged private data: channel={} transaction={} removed {} from collection {} of {}",
+                "Purging private data from private data storage channel={} chaincode={} collection={} {} blockNum={} tranNum={}",
                 tables.channel,
-                keys.get(key),
-                tables.settings.logsPurgedKeys()
-                        ? "the key \"" + TextFormat.escapeBytes(plain) + "\""
-                        : "the key with the hash " + Hex.of(key.hash()),
-                key.collection().collection().toStringUtf8(),
-                key.collection().namespace().toStringUtf8());
+                set.collection().namespace().toStringUtf8(),
+                set.collection().collection().toStringUtf8(),
+                tables.settings.logsPurgedKeys() ? "key=" + quoted(key) : "keyHash=" + Hex.of(keyHash),
+                Long.toUnsignedString(set.block()),
+                set.place().transaction());
+    }
+
+    private static String quoted(ByteString key) {
+        String escaped = TextFormat.escapeBytes(key);
+        return PLAIN.matcher(escaped).matches() ? escaped : '"' + escaped + '"';
     }
 }
