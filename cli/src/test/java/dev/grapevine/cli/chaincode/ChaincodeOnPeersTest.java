@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.node.metrics.StatsdReporter;
+import dev.grapevine.node.metrics.StatsdServer;
 import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.RecordedNetwork;
 import io.grpc.TlsServerCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,6 +103,18 @@ class ChaincodeOnPeersTest {
 
     private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
         return Objects.requireNonNull(queue.poll(1, TimeUnit.MINUTES), "nothing has come");
+    }
+
+    @Test
+    void statsdGetsTheNamesAndKindsThatAGoPeerSends() throws IOException {
+        List<String> ofGo = Files.readAllLines(RecordedNetwork.path("go-peer/statsd.txt"));
+        try (StatsdServer server = new StatsdServer();
+                StatsdReporter unused = StatsdReporter.start(server.settings(), org1.meters)) {
+            succeed(org1.run("invoke", "-n", "shop", "put", "plum", "blue"));
+
+            eventually(() ->
+                    assertThat(StatsdServer.differences(ofGo, server.lines())).isEmpty());
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.grapevine.bank.checks.SnapshotsMatchChain;
 import dev.grapevine.bank.checks.SumsAreInvariant;
 import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.bank.faults.Burst;
+import dev.grapevine.bank.faults.ClosedHsmSessions;
 import dev.grapevine.bank.faults.ConfigurationUpdate;
 import dev.grapevine.bank.faults.DyingChaincode;
 import dev.grapevine.bank.faults.ExpiringClientCertificate;
@@ -83,6 +84,7 @@ final class Catalogue {
                 new KilledLaunchedChaincode(),
                 new Timeouts(),
                 new Burst(),
+                new ClosedHsmSessions(),
                 new ConfigurationUpdate(),
                 new ExpiringClientCertificate(),
                 new ExpiringPeerCertificate(),

@@ -5,6 +5,7 @@ import dev.grapevine.bank.checks.Journal;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.crypto.pkcs11.SoftHsm;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +53,9 @@ public final class Network implements AutoCloseable {
     public void start() throws IOException {
         for (Organisation organisation : organisations) {
             Peer founder = new Peer(this, "founder" + (launched.size() + 1), organisation);
+            if (launched.isEmpty() && SoftHsm.isInstalled()) {
+                founder.useHsm();
+            }
             launched.add(founder);
             founder.launch(founder, true);
         }

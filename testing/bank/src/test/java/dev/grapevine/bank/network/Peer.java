@@ -13,6 +13,7 @@ import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.crypto.pkcs11.SoftHsm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -21,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -95,6 +97,7 @@ public final class Peer implements AutoCloseable {
     private volatile @Nullable PeerProcess process;
     private volatile PeerId id;
     private final AtomicLong prunedBelow = new AtomicLong();
+    private volatile @Nullable SoftHsm hsm;
 
     Peer(Network network, String name, Organisation organisation) throws IOException {
         this.network = network;
@@ -113,7 +116,7 @@ public final class Peer implements AutoCloseable {
      * @param leader whether the peer pulls blocks from the orderer; otherwise it gets them by gossip
      */
     void launch(Peer bootstrap, boolean leader) throws IOException {
-        Path files = directory.relativize(organisation.write(material, directory.resolve("crypto")));
+        Path files = directory.relativize(write(material));
         Path builder = directory.resolve("builder");
         LaunchedShims.writeBuilder(builder, BankContract.TELLER, chaincodePorts.get(BankContract.TELLER));
         Files.writeString(
@@ -141,7 +144,9 @@ public final class Peer implements AutoCloseable {
                         chaincodePorts.get(BankContract.BANK),
                         BankContract.TELLER,
                         chaincodePorts.get(BankContract.TELLER));
-        process = new PeerProcess(name, directory, Map.of("CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG", ports), journal());
+        Map<String, String> variables = new HashMap<>(hsm == null ? Map.of() : hsm.variables());
+        variables.put("CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG", ports);
+        process = new PeerProcess(name, directory, variables, journal());
     }
 
     /** Waits until the peer serves its endpoints, and has the clients reconnect without their backoff. */
@@ -211,8 +216,32 @@ public final class Peer implements AutoCloseable {
 
     /** Replaces the files of the enrolment certificate and its key. */
     public void replaceCertificate(IssuedCertificate enrolment) throws IOException {
-        organisation.write(
-                new MemberMaterial(name, material.role(), enrolment, material.tls()), directory.resolve("crypto"));
+        write(new MemberMaterial(name, material.role(), enrolment, material.tls()));
+    }
+
+    /** Writes the MSP and TLS files. With an HSM, the enrolment key goes there and its file is removed. */
+    private Path write(MemberMaterial member) throws IOException {
+        if (hsm == null) {
+            return organisation.write(member, directory.resolve("crypto"));
+        }
+        hsm.add(member.identity().certificate(), member.identity().privateKey());
+        Path files = organisation.write(member, directory.resolve("crypto"));
+        Directories.delete(files.resolve("msp/keystore"));
+        return files;
+    }
+
+    /** Has the peer sign in SoftHSM; before {@link #launch}. */
+    void useHsm() throws IOException {
+        hsm = new SoftHsm(directory.resolve("hsm"));
+    }
+
+    public boolean usesHsm() {
+        return hsm != null;
+    }
+
+    /** Closes the peer's sessions with its HSM, as a failover of the HSM would. */
+    public void closeHsmSessions() throws IOException, InterruptedException {
+        process.closeHsmSessions();
     }
 
     /** A response of the operations endpoint. */

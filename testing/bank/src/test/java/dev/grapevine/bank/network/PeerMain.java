@@ -1,12 +1,14 @@
 package dev.grapevine.bank.network;
 
 import dev.grapevine.cli.Grapevine;
+import dev.grapevine.crypto.pkcs11.SoftHsm;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 
-/** Runs the {@code grapevine} command, and exits when the test's JVM does, even if that JVM is killed. */
+/** Runs the {@code grapevine} command, and exits when the test's JVM does, even if that JVM is killed. Each byte on its input closes its SoftHSM sessions. */
 final class PeerMain {
+    static final String SESSIONS_CLOSED = "The test has closed all HSM sessions";
+
     private PeerMain() {}
 
     public static void main(String[] arguments) {
@@ -18,7 +20,10 @@ final class PeerMain {
 
     private static void exitAtEndOfInput() {
         try {
-            System.in.transferTo(OutputStream.nullOutputStream());
+            while (System.in.read() >= 0) {
+                SoftHsm.closeAllSessions();
+                System.out.println(SESSIONS_CLOSED);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +40,7 @@ final class PeerProcess {
     private final String name;
     private final Process process;
     private final Path temporary;
+    private final Semaphore sessionsClosed = new Semaphore(0);
     private volatile boolean mayExit;
 
     /** Starts the peer whose {@code core.yaml} is in {@code directory}. */
@@ -77,6 +80,9 @@ final class PeerProcess {
                 PrintWriter log = new PrintWriter(Files.newBufferedWriter(file, CREATE, APPEND), true)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 log.println(line);
+                if (line.contains(PeerMain.SESSIONS_CLOSED)) {
+                    sessionsClosed.release();
+                }
                 if (line.contains("Exception") || line.contains("Error")) {
                     journal.add(new PeersDoNotCrash.Logged(name, line));
                 }
@@ -110,6 +116,15 @@ final class PeerProcess {
     /** Makes writes beyond an offset fail in all files of the process; {@code unlimited} lifts the limit. */
     void limitFileSize(String bytes) throws IOException, InterruptedException {
         run("prlimit", "--pid=" + process.pid(), "--fsize=" + bytes + ":");
+    }
+
+    /** Has the process close its sessions with SoftHSM, and waits until it has. */
+    void closeHsmSessions() throws IOException, InterruptedException {
+        process.getOutputStream().write('\n');
+        process.getOutputStream().flush();
+        if (!sessionsClosed.tryAcquire(Client.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new IOException(name + " has not closed its sessions");
+        }
     }
 
     /** Sends a signal, unless the process has exited. */
