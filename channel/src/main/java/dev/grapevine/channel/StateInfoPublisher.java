@@ -106,7 +106,9 @@ final class StateInfoPublisher {
      * change, published or not.
      */
     Optional<SignedGossipMessage> current() {
-        latest();
+        if (signing.isIdle()) {
+            latest();
+        }
         return Optional.ofNullable(lastSigned);
     }
 

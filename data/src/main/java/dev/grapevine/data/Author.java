@@ -89,7 +89,7 @@ final class Author {
             return Pending.ready(ports.scheduler(), Verdict.rejected(fault.get()));
         }
         ByteString bytes = ended.toByteString();
-        return Pending.of(ports.scheduler(), self.signAsync(UnverifiedEntry.signedBytes(bytes)))
+        return Pending.of(ports.scheduler(), self.signAsync(UnverifiedEntry.signedBytes(bytes), false))
                 .map(signature -> check(bytes, signature, identity.get()));
     }
 

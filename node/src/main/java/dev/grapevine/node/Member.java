@@ -52,7 +52,7 @@ public class Member {
     public Member(MemberPorts ports, MemberSettings settings) {
         this.ports = ports;
         this.writers = settings.writers();
-        this.signing = new SigningQueue(ports.scheduler(), ports.self());
+        this.signing = new SigningQueue(ports.scheduler(), ports.self(), false);
         rejections = new RejectionLog(ports.scheduler(), ports.meters());
         identities = new IdentityStore(
                 ports.crypto(), ports.self(), MAX_IDENTITIES, ports.scheduler().wallTime());

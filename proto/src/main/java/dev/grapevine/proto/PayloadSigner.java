@@ -17,7 +17,14 @@ public interface PayloadSigner {
 
     /** Signs without waiting. A key in memory signs on the calling thread, because that is cheaper than a switch of threads. */
     default CompletableFuture<ByteString> signAsync(ByteString payload) {
+        return signAsync(payload, true);
+    }
+
+    /** As the other. An application's messages and data are not urgent: they may be many, and must not delay the protocol's own. */
+    default CompletableFuture<ByteString> signAsync(ByteString payload, boolean urgent) {
         Optional<RemoteKey> remote = remoteKey();
-        return remote.isPresent() ? remote.get().sign(payload, true) : CompletableFuture.completedFuture(sign(payload));
+        return remote.isPresent()
+                ? remote.get().sign(payload, urgent)
+                : CompletableFuture.completedFuture(sign(payload));
     }
 }

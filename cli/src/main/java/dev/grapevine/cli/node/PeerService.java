@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.BuildVersion;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.ValidIdentity;
+import dev.grapevine.crypto.pkcs11.TokenException;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.NodeOperations;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
+    private static final String TOKEN_FAILED = "token-failed";
     private static final long CANCEL_SECONDS = 2;
 
     /**
@@ -58,6 +60,7 @@ final class PeerService implements AutoCloseable {
     private ByteString files;
 
     private ByteString taken;
+    private ByteString refusedByToken = ByteString.EMPTY;
     private volatile GossipPeer peer;
     private Optional<OperationsEndpoint> operations = Optional.empty();
     private boolean closed;
@@ -183,12 +186,18 @@ final class PeerService implements AutoCloseable {
         if (now.equals(files)) {
             return;
         }
-        files = now;
         Verdict<PeerOptions> renewed = load();
+        // An HSM may come back, or get the new key, although no file changes.
+        boolean retries = !renewed.isAccepted() && renewed.rejection().reason().equals(TOKEN_FAILED);
+        boolean hasWarned = retries && now.equals(refusedByToken);
+        files = retries ? files : now;
+        refusedByToken = retries ? now : ByteString.EMPTY;
         if (!renewed.isAccepted()) {
-            LOG.warn(
-                    "Cannot use the new certificates: {}. The peer keeps its current ones",
-                    renewed.rejection().detail());
+            if (!hasWarned) {
+                LOG.warn(
+                        "Cannot use the new certificates: {}. The peer keeps its current ones",
+                        renewed.rejection().detail());
+            }
             return;
         }
         LOG.info("Found new certificates; restarting the peer with them");
@@ -227,7 +236,8 @@ final class PeerService implements AutoCloseable {
                             "expired", "the " + expired.use() + " certificate expired at " + expired.notAfter()))
                     .orElseGet(() -> Verdict.accepted(renewed));
         } catch (IllegalArgumentException | UncheckedIOException e) {
-            return Verdict.rejected("unusable", String.valueOf(e.getMessage()));
+            return Verdict.rejected(
+                    e.getCause() instanceof TokenException ? TOKEN_FAILED : "unusable", String.valueOf(e.getMessage()));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
@@ -19,12 +20,14 @@ import org.slf4j.LoggerFactory;
 final class Sessions {
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
     private static final int ATTEMPTS = 3;
+    private static final long HUNG_LOGIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Cryptoki library;
     private final String label;
     private final String pin;
     private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
     private final Lock loggingIn = new ReentrantLock();
+    private final AtomicLong loginBegan = new AtomicLong(System.nanoTime());
     /** Tokens lock themselves after a few wrong PINs, so a refused PIN is never sent again. */
     private volatile boolean pinRefused;
 
@@ -89,11 +92,18 @@ final class Sessions {
         }
     }
 
-    /** Logins take turns, so that a wrong PIN is tried only once. A login that hangs holds up the others only briefly. */
+    /** Logins take turns, so that a wrong PIN is tried only once. Only a login that has hung for long is overtaken. */
     private void login(long session) {
         boolean locked = false;
         try {
             locked = loggingIn.tryLock(2, TimeUnit.SECONDS);
+            long now = System.nanoTime();
+            long previous = loginBegan.get();
+            if (locked) {
+                loginBegan.set(now);
+            } else if (now - previous < HUNG_LOGIN_NANOS || !loginBegan.compareAndSet(previous, now)) {
+                throw new TokenException("the token " + label + " has not finished another login");
+            }
             if (pinRefused || !library.login(session, pin)) {
                 pinRefused = true;
                 throw new TokenException(

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,10 +40,10 @@ final class TokenKey implements PayloadSigner, RemoteKey {
     private final AtomicReference<@Nullable String> outage = new AtomicReference<>();
 
     /** The sessions and threads of a token, which all its keys share. */
-    record Token(Sessions sessions, TokenThreads threads) {
+    record Token(Sessions sessions, TokenThreads threads, AtomicBoolean hasSigned) {
         static Token of(Cryptoki library, String label, String pin) {
             Sessions sessions = new Sessions(library, label, pin);
-            return new Token(sessions, new TokenThreads(sessions::closeIdle));
+            return new Token(sessions, new TokenThreads(sessions::closeIdle), new AtomicBoolean());
         }
     }
 
@@ -63,8 +64,12 @@ final class TokenKey implements PayloadSigner, RemoteKey {
         TokenKey opened = new TokenKey(token, id, key, provider, timeout);
         try {
             token.threads()
-                    .call(true, FIRST_TIMEOUT, () -> opened.signInToken(ByteString.copyFromUtf8("first signature")))
+                    .call(
+                            true,
+                            token.hasSigned().get() ? timeout : FIRST_TIMEOUT,
+                            () -> opened.signInToken(ByteString.copyFromUtf8("first signature")))
                     .join();
+            token.hasSigned().set(true);
             return opened;
         } catch (CompletionException e) {
             throw new IllegalArgumentException(reason(e), e.getCause());

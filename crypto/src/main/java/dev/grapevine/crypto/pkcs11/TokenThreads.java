@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 /**
  * Makes the calls to one token on threads of their own. Urgent calls have their own lane, so that gossip never waits behind endorsements.
  *
- * <p>A native call cannot be interrupted. After a timeout its thread is abandoned, and the token counts as hanging until any call returns. Calls
- * then fail at once, except for a trial now and then, so that abandoned threads do not pile up. Safe from any thread.
+ * <p>A native call cannot be interrupted. After a timeout its thread is abandoned. If no other call has returned meanwhile, the token counts as
+ * hanging until one does. Calls then fail at once, except for a trial now and then, so that abandoned threads do not pile up. Safe from any thread.
  */
 final class TokenThreads {
     static final int URGENT_CALLS = 4;
@@ -35,6 +35,7 @@ final class TokenThreads {
     private final Runnable afterTimeout;
 
     private int abandoned;
+    private long returns;
     private boolean hanging;
     private long nextTrial;
 
@@ -49,7 +50,7 @@ final class TokenThreads {
         }
     }
 
-    /** @param afterTimeout run on one of these threads when the token begins to hang */
+    /** @param afterTimeout run on one of these threads after each timeout */
     TokenThreads(Runnable afterTimeout) {
         this.afterTimeout = afterTimeout;
     }
@@ -79,11 +80,12 @@ final class TokenThreads {
         if (lane.free > 0 && !lane.waiting.isEmpty()) {
             lane.free--;
             Call<?> call = lane.waiting.remove();
-            threads.execute(() -> run(lane, call));
+            long returnsBefore = returns;
+            threads.execute(() -> run(lane, call, returnsBefore));
         }
     }
 
-    private <T> void run(Lane lane, Call<T> call) {
+    private <T> void run(Lane lane, Call<T> call, long returnsBefore) {
         CompletableFuture<Boolean> returned = new CompletableFuture<>();
         CompletableFuture<?> unused = returned.completeOnTimeout(
                         false, call.timeout().toNanos(), TimeUnit.NANOSECONDS)
@@ -91,7 +93,7 @@ final class TokenThreads {
                     if (!inTime) {
                         // The thread of the timeout is shared by the whole JVM, so the callers' code must not run on
                         // it.
-                        threads.execute(() -> giveUp(lane, call));
+                        threads.execute(() -> giveUp(lane, call, returnsBefore));
                     }
                 });
         Runnable complete;
@@ -110,6 +112,7 @@ final class TokenThreads {
 
     private synchronized void finish(Lane lane, boolean inTime) {
         hanging = false;
+        returns++;
         if (inTime) {
             lane.free++;
             startNext(lane);
@@ -118,17 +121,18 @@ final class TokenThreads {
         }
     }
 
-    private void giveUp(Lane lane, Call<?> late) {
+    private void giveUp(Lane lane, Call<?> late, long returnsBefore) {
         List<Call<?>> failed = new ArrayList<>(List.of(late));
         synchronized (this) {
             abandoned++;
             lane.free++;
-            if (!hanging) {
-                threads.execute(afterTimeout);
+            threads.execute(afterTimeout);
+            if (returns == returnsBefore) {
+                hanging = true;
+                failed.addAll(lane.waiting);
+                lane.waiting.clear();
             }
-            hanging = true;
-            failed.addAll(lane.waiting);
-            lane.waiting.clear();
+            startNext(lane);
         }
         failed.forEach(call -> call.result().completeExceptionally(silence(late.timeout())));
     }

@@ -24,6 +24,8 @@ final class FakeToken implements Cryptoki {
     /** A signature waits for the gate that is set when it begins. */
     volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
 
+    volatile CompletableFuture<Boolean> loginGate = CompletableFuture.completedFuture(true);
+
     final Semaphore begun = new Semaphore(0);
 
     private final AtomicLong handles = new AtomicLong();
@@ -51,6 +53,7 @@ final class FakeToken implements Cryptoki {
 
     @Override
     public boolean login(long session, String given) {
+        loginGate.join();
         if (!given.equals(pin)) {
             refusedPins.incrementAndGet();
         }

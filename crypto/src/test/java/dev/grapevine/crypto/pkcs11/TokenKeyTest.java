@@ -12,6 +12,7 @@ import java.security.interfaces.ECPublicKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,31 @@ class TokenKeyTest {
         assertThat(endorse(key, 50))
                 .allSatisfy(signature -> assertThatThrownBy(signature::join).hasMessageContaining("refused the PIN"));
         assertThat(token.refusedPins).hasValue(1);
+    }
+
+    @Test
+    void triesARefusedPinOnlyOnceWhenTheTokenDelaysItsRefusal() {
+        TokenKey key = open(AMPLE);
+        token.pin = "changed";
+        token.loginGate = hang.completeOnTimeout(true, 2500, TimeUnit.MILLISECONDS);
+        token.sessions.clear();
+
+        assertThat(endorse(key, 10))
+                .allSatisfy(signature -> assertThatThrownBy(signature::join).hasCauseInstanceOf(TokenException.class));
+        assertThat(token.refusedPins).hasValue(1);
+    }
+
+    @Test
+    void oneLostCallDoesNotStopATokenThatAnswersOthers() throws InterruptedException {
+        TokenKey key = open(Duration.ofSeconds(1));
+        token.gate = hang;
+        CompletableFuture<ByteString> lost = key.sign(PAYLOAD, false);
+        token.begun.acquire(2);
+        token.gate = CompletableFuture.completedFuture(true);
+        key.sign(PAYLOAD);
+
+        assertThatThrownBy(lost::join).hasMessageContaining("did not respond");
+        assertThat(isGood(key.sign(PAYLOAD))).isTrue();
     }
 
     @Test

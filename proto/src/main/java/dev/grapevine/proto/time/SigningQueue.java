@@ -14,17 +14,24 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
 public final class SigningQueue {
     private final Scheduler loop;
     private final PayloadSigner signer;
+    private final boolean urgent;
     private final Queue<Request> requests = new ArrayDeque<>();
 
     private record Request(Pending<ByteString> signature, Pending<ByteString> inOrder) {}
 
     public SigningQueue(Scheduler loop, PayloadSigner signer) {
+        this(loop, signer, true);
+    }
+
+    /** A queue whose requests need not be {@linkplain PayloadSigner#signAsync(ByteString, boolean) urgent}. */
+    public SigningQueue(Scheduler loop, PayloadSigner signer, boolean urgent) {
+        this.urgent = urgent;
         this.loop = loop;
         this.signer = signer;
     }
 
     public Pending<ByteString> sign(ByteString payload) {
-        Pending<ByteString> signature = Pending.of(loop, signer.signAsync(payload));
+        Pending<ByteString> signature = Pending.of(loop, signer.signAsync(payload, urgent));
         if (signature.hasFailed() || (signature.isSettled() && requests.isEmpty())) {
             return signature;
         }
@@ -44,6 +51,11 @@ public final class SigningQueue {
             Request first = requests.remove();
             first.inOrder().settleAs(first.signature());
         }
+    }
+
+    /** Whether no request is in flight. */
+    public boolean isIdle() {
+        return requests.isEmpty();
     }
 
     /** Drops the requests in flight; their results never arrive. */

@@ -24,7 +24,7 @@ class SigningQueueTest {
         }
 
         @Override
-        public CompletableFuture<ByteString> signAsync(ByteString payload) {
+        public CompletableFuture<ByteString> signAsync(ByteString payload, boolean urgent) {
             return requested.computeIfAbsent(payload.toStringUtf8(), absent -> new CompletableFuture<>());
         }
     });
