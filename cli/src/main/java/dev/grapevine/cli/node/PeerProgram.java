@@ -22,7 +22,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Run and maintain a Grapevine peer with the commands of Fabric's peer program.",
         footer = "%nThe commands channel, chaincode, lifecycle and snapshot are passed to the Go program that"
                 + " GRAPEVINE_GO_PEER names.",
-        subcommands = {PeerNodeCommands.class, CommandLine.HelpCommand.class})
+        subcommands = PeerNodeCommands.class)
 public final class PeerProgram implements Runnable {
     /** The release of Fabric whose behaviour Grapevine follows. */
     static final String FABRIC_VERSION = "v3.1.5";

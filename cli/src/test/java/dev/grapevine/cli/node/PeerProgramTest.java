@@ -27,13 +27,6 @@ class PeerProgramTest {
                 .containsExactly(" Version: v3.1.5");
     }
 
-    @Test
-    void hasFabricsCommandForHelp() {
-        assertThat(run("help node")).isZero();
-
-        assertThat(out.toString()).contains("unjoin");
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             foo                          | unknown command "foo" for "peer"
