@@ -7,8 +7,10 @@ import dev.grapevine.ledger.rocks.DatabaseCopy;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -29,6 +31,9 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
 
     /** These are RocksDB's lock and its log messages, temporary files, and the height, which is written anew. */
     private static final Pattern SKIPPED = Pattern.compile("LOCK|LOG.*|.*\\.(new|dbtmp)|trial|height");
+
+    /** The peer's own files beside a database have a few bytes. A large file there is an operator's, and would not fit into memory. */
+    private static final int MAX_NOTE_BYTES = 1 << 20;
 
     /** Whether a file is one of RocksDB's tables or blob files. */
     static boolean isTable(String path) {
@@ -61,6 +66,9 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
                     ledger.state().orElseThrow().copyTo(links.resolve("chain")).height();
             requireWritable(ledger);
             addDatabase(links.resolve("chain"), Math.max(durable, validated));
+        } catch (UncheckedIOException e) {
+            throw new IOException(
+                    Printable.reason(e.getCause() == null ? e : e.getCause()) + ", so " + e.getMessage(), e);
         } finally {
             PrivateFiles.deleteTree(links);
         }
@@ -99,7 +107,7 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
     private void addNotes() throws IOException {
         String own = LEDGERS + "/" + channel;
         for (Path file : BackupDirectory.children(data.resolve(own))) {
-            if (isWanted(file)) {
+            if (isWanted(file) && file.toFile().length() <= MAX_NOTE_BYTES) {
                 addIfPresent(writer, data, own + "/" + file.getFileName());
             }
         }

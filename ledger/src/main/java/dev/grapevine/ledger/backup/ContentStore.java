@@ -2,6 +2,7 @@ package dev.grapevine.ledger.backup;
 
 import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,6 +50,8 @@ record ContentStore(Path directory) {
         try (FileChannel target = create(incoming)) {
             content = copy(source, Channels.newOutputStream(target), copied);
             target.force(true);
+        } catch (IOException e) {
+            throw new IOException(Printable.reason(e) + ", while a file was copied into " + directory, e);
         }
         Files.move(incoming, file(content.hash()), StandardCopyOption.ATOMIC_MOVE);
         return content;
