@@ -90,7 +90,7 @@ final class PeerParts implements NodeParts {
         PeerServices forClients = new PeerServices(
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
-        pruning = new PeerPruning(channels.open(), options.services().retention(), resources.control());
+        pruning = new PeerPruning(channels.open(), options, resources.control());
         PeerBackup backup = options.services().backups().forPeer(options.node().storage(), ledgers);
         LedgerOperations operations =
                 new LedgerOperations(new PeerOperations(channels.open(), backup, pruning), resources.control());

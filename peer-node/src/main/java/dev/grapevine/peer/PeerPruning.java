@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -34,6 +35,7 @@ final class PeerPruning {
 
     private final ServedChannels channels;
     private final RetentionSettings retention;
+    private final List<Path> managed;
     private final Executor control;
     private final AtomicBoolean running = new AtomicBoolean();
 
@@ -41,9 +43,10 @@ final class PeerPruning {
     private final Map<ChannelId, String> failures = new HashMap<>();
 
     /** @param control runs tasks that may wait */
-    PeerPruning(ServedChannels channels, RetentionSettings retention, Executor control) {
+    PeerPruning(ServedChannels channels, PeerOptions options, Executor control) {
         this.channels = channels;
-        this.retention = retention;
+        this.retention = options.services().retention();
+        this.managed = List.of(options.node().storage().resolve("ledgers"), options.snapshots());
         this.control = control;
     }
 
@@ -84,12 +87,32 @@ final class PeerPruning {
     /** A configured archive also takes the blocks that an administrator prunes, since it would otherwise have a gap. */
     private Optional<Path> archive(String given) {
         if (given.isEmpty()) {
-            return retention.archive();
+            return retention.archive().map(this::unlessManaged);
         }
         if (!Path.of(given).isAbsolute()) {
             throw new IllegalArgumentException("the archive '" + given + "' is not an absolute path on the peer");
         }
-        return Optional.of(Path.of(given));
+        Path wanted = Path.of(given).normalize();
+        if (retention
+                .archive()
+                .filter(configured -> !wanted.equals(absolute(configured)))
+                .isPresent()) {
+            throw new IllegalArgumentException(
+                    "ledger.retention.archiveDir is set, and that archive would have a gap; omit --archive");
+        }
+        return Optional.of(unlessManaged(wanted));
+    }
+
+    private Path unlessManaged(Path archive) {
+        if (managed.stream().map(PeerPruning::absolute).anyMatch(absolute(archive)::startsWith)) {
+            throw new IllegalArgumentException("the archive " + archive
+                    + " is inside the directory of the ledgers or snapshots, where the peer deletes files");
+        }
+        return archive;
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
     }
 
     /** Starts to apply the retention to all channels, unless it is off or being applied. Does not block. */
@@ -111,13 +134,16 @@ final class PeerPruning {
             return;
         }
         try {
-            channel.ledger().pruner().orElseThrow().prune(below, retention.archive(), Progress.NONE);
+            channel.ledger().pruner().orElseThrow().prune(below, archive(""), Progress.NONE);
             failures.remove(channel.id());
-        } catch (IllegalStateException notNow) {
-            log.debug("Pruning is postponed: channel={} reason={}", channel.id(), notNow.getMessage());
         } catch (IOException | RuntimeException e) {
             String reason = Printable.reason(e);
-            if (!channel.ledger().isClosed() && !reason.equals(failures.put(channel.id(), reason))) {
+            // A rebuild or a scan ends by itself, but stopped validation does not.
+            if (channel.ledger().isClosed()
+                    || (e instanceof IllegalStateException
+                            && channel.ledger().obstacle().isEmpty())) {
+                log.debug("Pruning is postponed: channel={} reason={}", channel.id(), reason);
+            } else if (!reason.equals(failures.put(channel.id(), reason))) {
                 log.warn("Pruning failed and is retried every minute: channel={} reason={}", channel.id(), reason);
             }
         }

@@ -69,6 +69,9 @@ class PruneCommandTest {
                 assertThat(run("Admin", "ledger prune --below 31").err()).contains("is 30 and is never pruned");
                 assertThat(run("Admin", "ledger prune --keep 1 --archive here").err())
                         .contains("not an absolute path");
+                assertThat(run("Admin", "ledger prune --keep 1 --archive " + folder.resolve("data/ledgers/_old"))
+                                .err())
+                        .contains("where the peer deletes files");
 
                 assertThat(run("Admin", "ledger prune --keep 11" + archive).out())
                         .startsWith("pruned blocks 0 to 19 of lab: ");

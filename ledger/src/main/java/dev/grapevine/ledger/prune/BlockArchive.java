@@ -9,8 +9,10 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 
 /** The directory {@code ROOT/CHANNEL} with the files {@code 0.block}, {@code 1.block} and so on, as {@code ledger replay} reads them. */
@@ -25,7 +27,7 @@ final class BlockArchive {
      * Opens or creates an archive.
      *
      * @param base where the chain stands before the first block that will be added
-     * @throws IOException if the archive holds another chain
+     * @throws IOException if the archive holds another chain, or would have a gap
      */
     static BlockArchive open(Path root, ChannelId channel, ChainInfo base) throws IOException {
         BlockArchive archive = new BlockArchive(root.resolve(channel.name()));
@@ -37,6 +39,7 @@ final class BlockArchive {
         }
         if (base.height() > 0) {
             archive.requireSameOrAbsent(base.height() - 1, base.currentHash());
+            archive.requireNoGapBefore(base.height());
         }
         return archive;
     }
@@ -52,6 +55,19 @@ final class BlockArchive {
             file(number).replace(block.toByteArray());
         } catch (IOException e) {
             throw new IOException(file(number) + " cannot be written, so the block is not pruned: " + e, e);
+        }
+    }
+
+    /** An archive may begin with any block, but then has to continue without a gap. */
+    private void requireNoGapBefore(long first) throws IOException {
+        if (Files.notExists(file(first - 1).path())
+                && Files.notExists(file(first).path())) {
+            try (Stream<Path> files = Files.list(directory)) {
+                if (files.anyMatch(file -> file.toString().endsWith(".block"))) {
+                    throw new IOException("the archive " + directory + " lacks block " + (first - 1)
+                            + ", which is no longer here; use another archive directory");
+                }
+            }
         }
     }
 

@@ -284,6 +284,12 @@ class PrunerTest {
 
         assertThat(ledger.first()).isZero();
         assertThat(foreign).hasBinaryContent(channel.genesis().toByteArray());
+
+        Optional<Path> archive = Optional.of(folder.resolve("archive"));
+        pruner().prune(1, archive, Progress.NONE);
+        pruneAll();
+        commit(shop());
+        assertThatThrownBy(() -> pruner().prune(3, archive, Progress.NONE)).hasMessageContaining("lacks block 1");
     }
 
     @Test
