@@ -19,10 +19,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
@@ -208,22 +210,40 @@ final class BackupWriter implements Closeable {
         Manifest backup = new Manifest(number, source, began, only, heights, directories, parts);
         backups.add(backup);
         committed = true;
-        List<Manifest> outdated = earlier.stream()
-                .filter(old -> old.only().equals(only))
-                .skip(keep - 1L)
-                .toList();
         try {
-            for (Manifest old : outdated) {
-                backups.remove(old.number());
-            }
+            Optional<String> warning = removeOutdated(backup, keep);
             backups.collectGarbage();
-            return new CompletedBackup(backup, copiedBytes, Optional.empty());
+            return new CompletedBackup(backup, copiedBytes, warning);
         } catch (IOException e) {
             return new CompletedBackup(
                     backup,
                     copiedBytes,
                     Optional.of("the files of old backups were not deleted: " + Printable.reason(e)));
         }
+    }
+
+    /** The last backup of a channel stays, because the peer may have lost that channel. Returns a warning in that case. */
+    private Optional<String> removeOutdated(Manifest newest, int keep) throws IOException {
+        Set<ChannelId> covered = new HashSet<>(newest.heights().keySet());
+        List<Long> spared = new ArrayList<>();
+        int kept = 1;
+        for (Manifest old : earlier) {
+            if (old.only().equals(newest.only())) {
+                boolean isLastOfAChannel = covered.addAll(old.heights().keySet());
+                if (kept < keep) {
+                    kept++;
+                } else if (isLastOfAChannel) {
+                    spared.add(old.number());
+                } else {
+                    backups.remove(old.number());
+                }
+            }
+        }
+        return spared.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the backups " + spared + " are kept, because they have channels that the newer ones lack;"
+                                + " remove them with 'ledger backup delete' if these channels are no longer needed");
     }
 
     private void tidy() {

@@ -86,6 +86,11 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
     void addClosed() throws IOException {
         addNotes();
         Path chain = data.resolve(chain(channel));
+        Path current = chain.resolve("CURRENT");
+        if (Files.notExists(current)
+                || !Files.isRegularFile(chain.resolve(Files.readString(current).strip()))) {
+            throw new IOException("the ledger in " + chain + " is damaged: it lacks RocksDB's CURRENT or MANIFEST");
+        }
         byte[] noted = new DurableFile(ChannelFolders.heightMark(chain)).read().orElse(new byte[0]);
         addDatabase(chain, noted.length == Long.BYTES ? Keys.number(noted) : 0);
     }

@@ -36,8 +36,7 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
     private static final String ID = "backup-id";
 
     /** The peer replaces each of these files as a whole. */
-    private static final Pattern SMALL_FILES =
-            Pattern.compile(FORMAT + "|" + ID + "|incarnation|lease-votes|data-[0-9a-f]+");
+    static final Pattern SMALL_FILES = Pattern.compile(FORMAT + "|" + ID + "|incarnation|lease-votes|data-[0-9a-f]+");
 
     /** Adds a channel to the backup. */
     private interface ChannelStep {
@@ -77,6 +76,7 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
         if (only.isPresent() && !joined.contains(only.get())) {
             throw new IllegalArgumentException("this peer is not in channel '" + only.get() + "'");
         }
+        requireOwnDirectory();
         try (BackupWriter writer = BackupWriter.begin(backups, progress)) {
             String source = id();
             if (writer.hasOtherSource(source)) {
@@ -100,6 +100,15 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
         }
     }
 
+    /** In the peer's directory itself, the backups would share the peer's lock file. Among the ledgers, a start might delete them. */
+    private void requireOwnDirectory() throws IOException {
+        Path root = backups.root().toAbsolutePath().normalize();
+        if (root.startsWith(data.toAbsolutePath().normalize().resolve(ChannelBackup.LEDGERS))
+                || (Files.exists(root) && Files.isSameFile(root, data))) {
+            throw new IOException("ledger.backups.rootDir is " + root + ", which the peer uses for its own files");
+        }
+    }
+
     private CompletedBackup logged(CompletedBackup backup) {
         LOG.info(
                 "Backup completed: number={} directory={} heights={} copiedBytes={}",
@@ -107,7 +116,7 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
                 backups.root(),
                 backup.manifest().heights(),
                 backup.copiedBytes());
-        backup.warning().ifPresent(warning -> LOG.warn("Backup cleanup failed: {}", warning));
+        backup.warning().ifPresent(warning -> LOG.warn("Old backups remain: {}", warning));
         return backup;
     }
 

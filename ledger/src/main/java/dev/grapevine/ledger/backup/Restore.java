@@ -42,8 +42,7 @@ public record Restore(BackupDirectory backups, Manifest backup) {
         try (Closeable lock = DirectoryLock.take(target, "a peer or another restore")) {
             requireEmpty(target, format);
             format.replace(UNFINISHED.toByteArray());
-            PrivateFiles.deleteTree(target.resolve(ChannelBackup.LEDGERS));
-            PrivateFiles.deleteTree(target.resolve(PeerBackup.LIFECYCLE));
+            clearEarlierAttempt(target);
             ByteProgress copied = new ByteProgress(progress, "restoring backup " + backup.number(), backup.size());
             ByteArrayOutputStream number = new ByteArrayOutputStream();
             for (Map.Entry<String, List<Part>> file : files().entrySet()) {
@@ -58,6 +57,17 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             }
             syncDirectories(target);
             format.replace(number.toByteArray());
+        }
+    }
+
+    private static void clearEarlierAttempt(Path target) throws IOException {
+        PrivateFiles.deleteTree(target.resolve(ChannelBackup.LEDGERS));
+        PrivateFiles.deleteTree(target.resolve(PeerBackup.LIFECYCLE));
+        for (Path file : BackupDirectory.children(target)) {
+            String name = file.getFileName().toString();
+            if (PeerBackup.SMALL_FILES.matcher(name).matches() && !name.equals(PeerBackup.FORMAT)) {
+                Files.delete(file);
+            }
         }
     }
 

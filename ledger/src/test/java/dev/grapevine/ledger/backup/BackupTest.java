@@ -270,6 +270,29 @@ class BackupTest {
     }
 
     @Test
+    void theLastBackupOfALostChannelStays() throws IOException {
+        keep = 1;
+        addPausedChannel();
+        backUp();
+        Files.delete(data.resolve("ledgers/other/chain/CURRENT"));
+        assertThatThrownBy(this::backUp).hasMessageContaining("lacks RocksDB's CURRENT");
+
+        ledgers.remove(OTHER);
+        backUp();
+
+        assertThat(backUp().warning()).get().asString().startsWith("the backups [1] are kept");
+        assertThat(backups.numbers()).containsExactly(3L, 1L);
+    }
+
+    @Test
+    void thePeersOwnDirectoriesCannotHoldTheBackups() {
+        for (Path wrong : List.of(data, data.resolve("ledgers/_old"))) {
+            backups = new BackupDirectory(wrong);
+            assertThatThrownBy(this::backUp).hasMessageEndingWith("which the peer uses for its own files");
+        }
+    }
+
+    @Test
     void aBackupThatIsCancelledAtAnyPointLeavesTheLastGoodOneAndNothingElse() throws IOException {
         keep = 1;
         Manifest good = backUp().manifest();
@@ -378,7 +401,9 @@ class BackupTest {
 
         assertThatThrownBy(() -> restore.into(target, cancellingAt(5))).isInstanceOf(CancellationException.class);
         assertThat(target.resolve("format")).hasContent("restoring");
+        Files.writeString(target.resolve("lease-votes"), "from another backup");
         restore.into(target, Progress.NONE);
+        assertThat(target.resolve("lease-votes")).doesNotExist();
 
         assertThatThrownBy(() -> restore.into(target, Progress.NONE)).hasMessageContaining("is not empty");
         switchTo(target);
