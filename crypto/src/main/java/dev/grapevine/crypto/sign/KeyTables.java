@@ -36,19 +36,21 @@ final class KeyTables {
     static final int TABLES_ON_CREDIT = 16;
     private static final int MAX_CREDIT = TABLES_ON_CREDIT * TABLE_COST;
 
-    /** The curve is loaded, and the self-test runs, when the first key has earned a table. Short-lived commands never get that far. */
-    private static final class Shared {
-        static final boolean WORKS = works();
-        static final Multiples GENERATOR = new Multiples(TableCheck.CURVE.getG(), GENERATOR_WIDTH);
+    /**
+     * The curve is loaded, and the self-test runs, when the first key has earned a table. Short-lived commands never get that far. This initialiser
+     * must not fail, because every later use of the class would then throw an error.
+     */
+    private static final class SelfTest {
+        static final boolean PASSED = run();
 
-        private static boolean works() {
+        private static boolean run() {
             try {
                 if (TableCheck.passesSelfTest()) {
                     return true;
                 }
                 LOG.warn("Signature tables failed their self-test and are not used");
-            } catch (RuntimeException | LinkageError e) {
-                LOG.warn("Signature tables do not work with this Bouncy Castle and are not used: {}", e.toString());
+            } catch (RuntimeException | LinkageError | VirtualMachineError e) {
+                LOG.warn("Signature tables cannot be set up and are not used: {}", e.toString());
             }
             return false;
         }
@@ -119,7 +121,7 @@ final class KeyTables {
 
         /** Notes that the provider has accepted a signature for which there was no table. */
         void noteSighting() {
-            if (capacity > 0 && hasEarnedTable(this) && Shared.WORKS && TableCheck.supports(key)) {
+            if (capacity > 0 && hasEarnedTable(this) && SelfTest.PASSED && TableCheck.supports(key)) {
                 admit(this);
             }
         }
@@ -127,7 +129,7 @@ final class KeyTables {
 
     /** Returns the generator's table, which is complete before any key's table is. */
     static Multiples generator() {
-        return Shared.GENERATOR;
+        return TableCheck.GENERATOR;
     }
 
     /** Returns the table of a key, unless it has none or the account is in debt. */

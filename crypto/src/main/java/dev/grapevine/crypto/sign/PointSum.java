@@ -71,8 +71,10 @@ final class PointSum {
     /** Appends the stored point at an offset, or its negative, as a term. */
     void add(int[] points, int offset, boolean negative) {
         if (size == terms.length) {
-            terms = Arrays.copyOf(terms, size + 1);
-            terms[size] = new Term();
+            // The sum outlives a failed allocation, so it gets the longer array only once that is filled.
+            Term[] longer = Arrays.copyOf(terms, size + 1);
+            longer[size] = new Term();
+            terms = longer;
         }
         Term term = terms[size++];
         Nat256.copy(points, offset, term.x, 0);

@@ -16,6 +16,8 @@ import org.bouncycastle.util.BigIntegers;
 /** The ECDSA equation on the curve P-256, evaluated with tables of multiples. It can show that a signature is valid, but never that one is invalid. */
 final class TableCheck {
     static final X9ECParameters CURVE = CustomNamedCurves.getByName("secp256r1");
+    static final Multiples GENERATOR = new Multiples(CURVE.getG(), KeyTables.GENERATOR_WIDTH);
+
     private static final BigInteger ORDER = CURVE.getN();
     private static final ThreadLocal<List<PointSum>> SUMS = ThreadLocal.withInitial(ArrayList::new);
 
