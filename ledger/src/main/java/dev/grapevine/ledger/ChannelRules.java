@@ -34,6 +34,8 @@ public final class ChannelRules {
     private final ByteString channel;
     private final Signatures signatures;
 
+    private record Submitted(ParsedTransaction parsed, Supplier<TxValidationCode> fault) {}
+
     public ChannelRules(ChannelConfig config) {
         this.config = config;
         this.channel = ByteString.copyFromUtf8(config.channel().name());
@@ -106,39 +108,41 @@ public final class ChannelRules {
                         parts.stream().flatMap(part -> part.join().stream()).toList()));
     }
 
-    /** The signatures of all these transactions are verified in one batch. */
+    /** The creators' signatures are verified together, and then the endorsements of those transactions that have no fault so far. */
     private List<ExaminedTransaction> examine(List<ByteString> entries) {
-        SignatureBatch batch = new SignatureBatch();
-        List<Supplier<ExaminedTransaction>> begun =
-                entries.stream().map(entry -> begin(entry, batch)).toList();
-        return begun.stream().map(Supplier::get).toList();
+        SignatureBatch creators = new SignatureBatch();
+        List<Submitted> submitted = entries.stream()
+                .map(TransactionParser::parse)
+                .map(parsed -> new Submitted(parsed, fault(parsed, creators)))
+                .toList();
+        SignatureBatch endorsements = new SignatureBatch();
+        List<Supplier<ExaminedTransaction>> endorsed = submitted.stream()
+                .map(one -> examined(one.parsed(), one.fault().get(), endorsements))
+                .toList();
+        return endorsed.stream().map(Supplier::get).toList();
     }
 
-    private Supplier<ExaminedTransaction> begin(ByteString entry, SignatureBatch batch) {
-        ParsedTransaction parsed = TransactionParser.parse(entry);
+    private Supplier<TxValidationCode> fault(ParsedTransaction parsed, SignatureBatch batch) {
         SignedData submission = parsed.submission();
         if (submission == null) {
-            return () -> examined(parsed, parsed.headerFault(), List::of);
+            return parsed::headerFault;
         }
         // Only a dishonest ordering service puts a transaction of another channel here. Go checks its creator against
         // that one.
         BooleanSupplier byMember =
                 parsed.channel().equals(channel) ? signatures.isByMember(submission, batch) : () -> false;
-        Invocation invocation = parsed.envelopeFault() == TxValidationCode.VALID ? parsed.invocation() : null;
+        return () -> byMember.getAsBoolean() ? parsed.envelopeFault() : TxValidationCode.BAD_CREATOR_SIGNATURE;
+    }
+
+    private Supplier<ExaminedTransaction> examined(
+            ParsedTransaction parsed, TxValidationCode fault, SignatureBatch batch) {
+        if (fault != TxValidationCode.VALID) {
+            return () -> new ExaminedTransaction(parsed.id(), fault, null, null, List.of());
+        }
+        Invocation invocation = parsed.invocation();
         Supplier<List<Signer>> endorsers = invocation != null && invocation.fault() == TxValidationCode.VALID
                 ? signatures.signers(invocation.endorsements(), batch)
                 : List::of;
-        return () -> examined(
-                parsed,
-                byMember.getAsBoolean() ? parsed.envelopeFault() : TxValidationCode.BAD_CREATOR_SIGNATURE,
-                endorsers);
-    }
-
-    private static ExaminedTransaction examined(
-            ParsedTransaction parsed, TxValidationCode fault, Supplier<List<Signer>> endorsers) {
-        return fault == TxValidationCode.VALID
-                ? new ExaminedTransaction(
-                        parsed.id(), fault, parsed.configuration(), parsed.invocation(), endorsers.get())
-                : new ExaminedTransaction(parsed.id(), fault, null, null, List.of());
+        return () -> new ExaminedTransaction(parsed.id(), fault, parsed.configuration(), invocation, endorsers.get());
     }
 }

@@ -11,9 +11,11 @@ import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -54,9 +56,13 @@ public final class Signatures {
      */
     public Supplier<List<Signer>> signers(List<SignedData> signatures, SignatureBatch batch) {
         List<Claim> claims = new ArrayList<>(signatures.size());
+        Set<Signer> seen = new HashSet<>();
         for (SignedData signed : signatures) {
+            // A signer's further signatures matter only if its first is bad, so they stay out of the batch.
             signer(signed.identity())
-                    .ifPresent(signer -> claims.add(new Claim(signer, signer.hasSigned(signed, batch))));
+                    .ifPresent(signer -> claims.add(new Claim(
+                            signer,
+                            seen.add(signer) ? signer.hasSigned(signed, batch) : () -> signer.hasSigned(signed))));
         }
         return () -> {
             List<Signer> signers = new ArrayList<>(claims.size());

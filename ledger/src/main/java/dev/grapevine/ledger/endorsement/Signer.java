@@ -26,6 +26,10 @@ public final class Signer implements Signatory {
         return identity.validate().isEmpty();
     }
 
+    boolean hasSigned(SignedData signed) {
+        return identity.verify(signed.signature(), signed.data());
+    }
+
     BooleanSupplier hasSigned(SignedData signed, SignatureBatch batch) {
         return identity.verifyIn(batch, signed.signature(), signed.data());
     }
