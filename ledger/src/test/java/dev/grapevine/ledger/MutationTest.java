@@ -10,10 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.assertj.core.groups.Tuple;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.RangeQueryInfo;
@@ -105,5 +107,22 @@ class MutationTest {
         assertThat(seen)
                 .contains(TxValidationCode.VALID, TxValidationCode.BAD_RWSET, TxValidationCode.BAD_HEADER_EXTENSION)
                 .doesNotContain(TxValidationCode.NOT_VALIDATED, TxValidationCode.UNRECOGNIZED);
+    }
+
+    @Test
+    void signatureTablesChangeNeitherFaultsNorEndorsers() throws Exception {
+        List<Envelope> transactions = new ArrayList<>();
+        while (transactions.size() < ROUNDS) {
+            transactions.add(transaction());
+        }
+        ChannelRules withoutTables = TabledRules.rulesWith(CountingProvider.withoutTables());
+
+        assertThat(findings(TabledRules.RULES, transactions)).isEqualTo(findings(withoutTables, transactions));
+    }
+
+    private static List<Tuple> findings(ChannelRules rules, List<Envelope> transactions) {
+        return TabledRules.examine(rules, transactions).stream()
+                .map(examined -> Tuple.tuple(examined.fault(), examined.endorsers()))
+                .toList();
     }
 }

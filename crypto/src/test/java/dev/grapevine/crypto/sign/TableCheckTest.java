@@ -142,6 +142,30 @@ class TableCheckTest {
         assertThat(tried).isGreaterThan(2 * (additions - 4));
     }
 
+    /** The chord formula goes on with a slope of zero and arrives at -2x. The owner of a key could sign with that number. */
+    @Test
+    void theNumberThatRemainsFromAddingEqualPointsIsNoResult() {
+        int[] stored = new int[PointSum.POINT_INTS];
+        PointSum.write(KEY.point(), stored, 0);
+        ECFieldElement x = KEY.point().getAffineXCoord();
+        PointSum sum = new PointSum();
+        sum.add(stored, 0, false);
+        sum.add(stored, 0, false);
+
+        PointSum.evaluate(List.of(sum));
+
+        assertThat(sum.hasX(x.add(x).negate().toBigInteger())).isFalse();
+    }
+
+    @Test
+    void aClaimWithoutTermsDoesNotInheritTheResultOfTheClaimBeforeIt() {
+        Signed valid = KEY.signed(CurveKey.scalar(random), CurveKey.scalar(random));
+        Signed outOfRange = new Signed(new EcdsaSignature(valid.signature().r(), ORDER), valid.digest());
+
+        assertThat(proves(TABLE, valid)).isTrue();
+        assertThat(proves(TABLE, outOfRange)).isFalse();
+    }
+
     private static List<BigInteger> digitValues(BigInteger scalar, int width) {
         return IntStream.rangeClosed(0, 256 / width)
                 .mapToObj(row ->
