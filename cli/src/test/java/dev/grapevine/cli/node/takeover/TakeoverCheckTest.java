@@ -17,8 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -145,8 +145,8 @@ class TakeoverCheckTest {
 
     @Test
     void mentionsPackagesThatAreTooLargeToInstallAgain() throws Exception {
-        variables.put("CORE_PEER_LIMITS_INCOMPLETEREQUESTBYTES", "1MB");
-        byte[] noise = new byte[1 << 20];
+        variables.put("CORE_PEER_LIMITS_INCOMPLETEREQUESTBYTES", "4MB");
+        byte[] noise = new byte[4 << 20];
         new Random(1).nextBytes(noise);
         install(
                 "ccaas",
@@ -154,7 +154,7 @@ class TakeoverCheckTest {
                         "connection.json",
                         "{\"address\": \"a:1\"}",
                         "noise",
-                        HexFormat.of().formatHex(noise)));
+                        Base64.getEncoder().encodeToString(noise)));
 
         assertThat(new TakeoverCheck(GoPeerSettings.read(coreYaml, variables), variables).run())
                 .filteredOn(finding -> finding.key().equals("peer.limits.incompleteRequestBytes"))
