@@ -17,7 +17,7 @@ import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.util.BigIntegers;
 import org.junit.jupiter.api.Test;
 
-/** Compares the tables with the provider. {@code -Dsignatures.count} sets the number of random signatures. */
+/** Compares the tables with the provider. {@code -Dsignatures.count} sets the number of random signatures, and {@code -Dsignatures.seed} chooses them. */
 class TableCheckTest {
     private static final int COUNT = Integer.getInteger("signatures.count", 2_000);
     private static final int SIGNATURES_PER_KEY = 20_000;
@@ -32,7 +32,7 @@ class TableCheckTest {
     private static final CurveKey KEY = CurveKey.of(SECRET);
     private static final Multiples TABLE = TableCheck.complete(KEY.point(), WIDTH);
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Long.getLong("signatures.seed", 1));
 
     private static boolean proves(Multiples table, Signed signed) {
         return TableCheck.prove(GENERATOR, List.of(signed.by(table)))[0];
