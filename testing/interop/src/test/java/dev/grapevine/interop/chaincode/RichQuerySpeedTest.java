@@ -3,6 +3,7 @@ package dev.grapevine.interop.chaincode;
 import static dev.grapevine.interop.chaincode.DocumentPrograms.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
@@ -30,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -53,7 +55,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class RichQuerySpeedTest {
     private static final int DOCUMENTS = Integer.getInteger("interop.documents", 0);
     private static final int COMMITS = Integer.getInteger("interop.commits", 10_000);
-    private static final int WARM_UP = Integer.getInteger("interop.warmup", 1_500);
+    private static final Duration WARM_UP = Duration.parse(System.getProperty("interop.warm", "PT30S"));
+    private static final Duration BRIEF = Duration.ofSeconds(2);
+    private static final int TURN = 50;
     private static final boolean ALONE = Boolean.getBoolean("interop.alone");
     private static final int BLOCK = 500;
     private static final String CHAINCODE = "assets";
@@ -82,17 +86,17 @@ class RichQuerySpeedTest {
                 }
                 commits(load());
                 queries(
-                        "GetState, for scale",
-                        WARM_UP,
-                        300,
-                        () -> operation("get", "", key(random.nextInt(DOCUMENTS))));
-                queries(
                         "equality on an index, 10 results",
                         WARM_UP,
                         300,
                         () -> ofOwner(random.nextInt(DOCUMENTS / 10)));
-                queries("sorted page of 100", 50, 100, () -> page(random.nextInt(DOCUMENTS - 1_000)));
-                queries("scan without an index, 1 result", 0, 1, () -> query("{'selector':{'serial':7}}", 0));
+                queries("GetState, for scale", BRIEF, 300, () -> operation("get", "", key(random.nextInt(DOCUMENTS))));
+                queries("sorted page of 100", BRIEF, 100, () -> page(random.nextInt(DOCUMENTS - 1_000)));
+                queries(
+                        "scan without an index, 1 result",
+                        Duration.ZERO,
+                        1,
+                        () -> query("{'selector':{'serial':7}}", 0));
                 for (LabPeer peer : peers) {
                     long kibibytes = processes(peer)
                             .mapToLong(RichQuerySpeedTest::residentKibibytes)
@@ -225,34 +229,50 @@ class RichQuerySpeedTest {
         validTransactions(first);
     }
 
-    /** The peers take turns, also during the warm-up. */
-    private void queries(String what, int warmUp, int measured, Supplier<String> operations) {
+    /** Each peer answers queries for the same time before it is measured. Then they take turns, and must sign equal payloads. */
+    private void queries(String what, Duration warmUp, int measured, Supplier<String> operations) {
+        Supplier<GatewayClient.Proposed> proposals =
+                () -> lab.propose(CHAINCODE, "documents", List.of(operations.get()));
+        peers.forEach(peer -> warmUp(peer, warmUp, proposals));
         List<List<Long>> times = List.of(new ArrayList<>(), new ArrayList<>());
-        List<Duration> before = List.of();
-        for (int round = -warmUp; round < measured; round++) {
-            before = round == 0 ? peers.stream().map(this::cpuTime).toList() : before;
-            GatewayClient.Proposed proposed = lab.propose(CHAINCODE, "documents", List.of(operations.get()));
-            List<ByteString> payloads = new ArrayList<>();
+        List<Duration> before = peers.stream().map(this::cpuTime).toList();
+        for (List<GatewayClient.Proposed> turn :
+                Lists.partition(Stream.generate(proposals).limit(measured).toList(), TURN)) {
+            Set<List<ByteString>> payloads = new HashSet<>();
             for (int peer = 0; peer < peers.size(); peer++) {
-                long start = System.nanoTime();
-                ProposalResponse response = lab.endorse(peers.get(peer), proposed);
-                times.get(peer).add(System.nanoTime() - start);
-                payloads.add(response.getPayload());
-                assertThat(response.getResponse().getPayload().toStringUtf8().contains("\"docType\""))
-                        .as("the query has results")
-                        .isTrue();
+                payloads.add(endorse(peers.get(peer), turn, times.get(peer)));
             }
-            assertThat(Set.copyOf(payloads).size()).as("different payloads").isOne();
+            assertThat(payloads.size()).as("different payloads").isOne();
         }
         for (int peer = 0; peer < peers.size(); peer++) {
-            long median =
-                    times.get(peer).stream().skip(warmUp).sorted().toList().get(measured / 2);
+            long median = times.get(peer).stream().sorted().toList().get(measured / 2);
             Duration used = cpuTime(peers.get(peer)).minus(before.get(peer));
             note(
                     what,
                     peers.get(peer),
                     "median %.1f ms, %.1f ms of CPU each".formatted(median / 1e6, millis(used) / measured));
         }
+    }
+
+    private void warmUp(LabPeer peer, Duration time, Supplier<GatewayClient.Proposed> proposals) {
+        for (long end = System.nanoTime() + time.toNanos(); System.nanoTime() - end < 0; ) {
+            endorse(peer, List.of(proposals.get()), new ArrayList<>());
+        }
+    }
+
+    /** Returns the payloads, and adds the latencies to a list. */
+    private List<ByteString> endorse(LabPeer peer, List<GatewayClient.Proposed> proposals, List<Long> nanos) {
+        List<ByteString> payloads = new ArrayList<>();
+        for (GatewayClient.Proposed proposed : proposals) {
+            long start = System.nanoTime();
+            ProposalResponse response = lab.endorse(peer, proposed);
+            nanos.add(System.nanoTime() - start);
+            payloads.add(response.getPayload());
+            assertThat(response.getResponse().getPayload().toStringUtf8().contains("\"docType\""))
+                    .as("the query has results")
+                    .isTrue();
+        }
+        return payloads;
     }
 
     private static double millis(Duration time) {
