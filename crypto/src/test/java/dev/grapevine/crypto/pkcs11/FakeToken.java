@@ -74,7 +74,7 @@ final class FakeToken implements Cryptoki {
             throw new TokenException("the session is closed");
         }
         try {
-            Signature ecdsa = Signature.getInstance("NONEwithECDSAinP1363Format");
+            Signature ecdsa = Signature.getInstance("NONEwithECDSAinP1363Format", "SunEC");
             ecdsa.initSign(key);
             ecdsa.update(digest.toByteArray());
             return ByteString.copyFrom(ecdsa.sign());
