@@ -136,7 +136,7 @@ final class BlockPass {
         updates.add(invocation.changes(), version);
         for (Namespace namespace : invocation.changes().namespaces()) {
             for (KeyAccess.Write write : namespace.publicKeys().writes()) {
-                history.add(new HistoryEntry(namespace.publicKeys().space(), write, ids.size()));
+                history.add(new HistoryEntry(namespace.publicKeys().space(), write, ids.size(), invocation.time()));
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignedData;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.peer.ChaincodeAction;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param fault why it cannot be judged, or VALID; then the other components are complete
  * @param chaincode name of the chaincode that was invoked
  * @param version version of that chaincode, as its endorsers state it
+ * @param time at which the creator claims to have made the transaction
  * @param changes the chaincode's reads and writes
  * @param endorsements in the order of the transaction
  */
@@ -27,6 +29,7 @@ public record Invocation(
         TxValidationCode fault,
         ByteString chaincode,
         ByteString version,
+        Instant time,
         ReadWriteSet changes,
         List<SignedData> endorsements) {
     private static final MessageType EXTENSION = MessageType.of(ChaincodeHeaderExtension.getDescriptor());
@@ -34,7 +37,8 @@ public record Invocation(
     private static final MessageType EVENT = MessageType.of(ChaincodeEvent.getDescriptor());
 
     private static Invocation faulty(TxValidationCode fault) {
-        return new Invocation(fault, ByteString.EMPTY, ByteString.EMPTY, new ReadWriteSet(List.of()), List.of());
+        return new Invocation(
+                fault, ByteString.EMPTY, ByteString.EMPTY, Instant.EPOCH, new ReadWriteSet(List.of()), List.of());
     }
 
     /**
@@ -43,7 +47,7 @@ public record Invocation(
      * @param headerExtension of the channel header
      * @param response the proposal response payload of {@code endorsed}, parsed
      */
-    static Invocation of(ByteString headerExtension, Fields endorsed, Fields response) {
+    static Invocation of(ByteString headerExtension, Instant time, Fields endorsed, Fields response) {
         Fields extension = Fields.read(EXTENSION, headerExtension);
         if (extension == null) {
             return faulty(TxValidationCode.BAD_HEADER_EXTENSION);
@@ -66,6 +70,7 @@ public record Invocation(
                         fault,
                         invoked.bytes(ChaincodeID.NAME_FIELD_NUMBER),
                         answered.bytes(ChaincodeID.VERSION_FIELD_NUMBER),
+                        time,
                         changes,
                         endorsements(endorsed));
     }

@@ -66,13 +66,7 @@ public final class TransactionParser {
 
     /** The time at which the creator claims to have made a transaction; the epoch if it claims none. */
     public static Instant time(ByteString entry) {
-        return headers(entry)
-                .map(headers -> headers.channel().message(ChannelHeader.TIMESTAMP_FIELD_NUMBER))
-                .map(time -> ClaimedTime.of(Timestamp.newBuilder()
-                        .setSeconds(time.number(Timestamp.SECONDS_FIELD_NUMBER))
-                        .setNanos((int) time.number(Timestamp.NANOS_FIELD_NUMBER))
-                        .build()))
-                .orElse(Instant.EPOCH);
+        return headers(entry).map(Headers::time).orElse(Instant.EPOCH);
     }
 
     /** The reads and writes of a transaction that is known to be valid. Unlike {@link #parse}, this computes no hash. */
@@ -166,7 +160,7 @@ public final class TransactionParser {
         return response != null
                         && response.bytes(ProposalResponsePayload.PROPOSAL_HASH_FIELD_NUMBER)
                                 .equals(Sha256.of(headers.channelHeader(), header, proposal))
-                ? Invocation.of(headers.extension(), endorsed, response)
+                ? Invocation.of(headers.extension(), headers.time(), endorsed, response)
                 : null;
     }
 
@@ -187,6 +181,16 @@ public final class TransactionParser {
                             serialized,
                             channel,
                             Fields.read(SIGNATURE_HEADER, header.bytes(Header.SIGNATURE_HEADER_FIELD_NUMBER)));
+        }
+
+        Instant time() {
+            Fields time = channel.message(ChannelHeader.TIMESTAMP_FIELD_NUMBER);
+            return time == null
+                    ? Instant.EPOCH
+                    : ClaimedTime.of(Timestamp.newBuilder()
+                            .setSeconds(time.number(Timestamp.SECONDS_FIELD_NUMBER))
+                            .setNanos((int) time.number(Timestamp.NANOS_FIELD_NUMBER))
+                            .build());
         }
 
         boolean areGood() {

@@ -17,10 +17,8 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -61,19 +59,15 @@ final class KeyHistory implements Iterator<KeyModification> {
 
     /** Adds the rows of a block. If a transaction writes a key twice, the first write counts, as in Fabric, so it is put last. */
     static void add(RocksTables open, WriteBatch batch, ValidatedBlock block) throws RocksDBException {
-        Map<Integer, Instant> times = new HashMap<>();
         for (int index = block.history().size() - 1; index >= 0; index--) {
             ValidatedBlock.HistoryEntry entry = block.history().get(index);
             int transaction = entry.transaction();
-            Instant time = times.computeIfAbsent(
-                    transaction,
-                    first -> TransactionParser.time(block.block().getData().getData(transaction)));
             batch.put(
                     open.of(Table.HISTORY),
                     StateKeys.history(entry.space(), entry.write().key(), new Height(block.number(), transaction)),
                     entry.write().value().size() > MAX_VALUE_BYTES
                             ? new byte[0]
-                            : row(block.transactionIds().get(transaction), time, entry.write()));
+                            : row(block.transactionIds().get(transaction), entry.time(), entry.write()));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.update.Updates;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.hyperledger.fabric.protos.common.Block;
@@ -53,6 +54,7 @@ public record ValidatedBlock(
      * A write of a public key.
      *
      * @param transaction its position in the block
+     * @param time at which the transaction's creator claims to have made it
      */
-    public record HistoryEntry(Space space, KeyAccess.Write write, int transaction) {}
+    public record HistoryEntry(Space space, KeyAccess.Write write, int transaction, Instant time) {}
 }
