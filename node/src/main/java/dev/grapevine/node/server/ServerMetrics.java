@@ -119,7 +119,9 @@ final class ServerMetrics extends ServerStreamTracer.Factory {
 
         private Outcome outcome(Status.Code code) {
             // A Go peer ends a Deliver stream whose client has left with a plain error, which gRPC reports as Unknown.
-            boolean abandoned = code == Status.Code.CANCELLED && service.equals("protos_Deliver");
+            // Here such a stream ends as CANCELLED, or as UNAVAILABLE if the client's process has exited.
+            boolean abandoned = (code == Status.Code.CANCELLED || code == Status.Code.UNAVAILABLE)
+                    && service.equals("protos_Deliver");
             String[] labels = {"service", service, "method", name, "code", label(abandoned ? Status.Code.UNKNOWN : code)
             };
             return new Outcome(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.node.metrics.PrometheusMeters;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -22,8 +23,11 @@ import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.gateway.SignedChaincodeEventsRequest;
 import org.hyperledger.fabric.protos.gossip.Empty;
 import org.hyperledger.fabric.protos.gossip.GossipGrpc;
+import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("system")
 class ServerMetricsTest {
@@ -40,6 +44,21 @@ class ServerMetricsTest {
             client.onNext(ChaincodeEventsResponse.getDefaultInstance());
             client.onCompleted();
         }
+    }
+
+    /** The transport reports a cancelled call as CANCELLED, and a client process that has exited as UNAVAILABLE. */
+    @ParameterizedTest
+    @EnumSource(names = {"CANCELLED", "UNAVAILABLE"})
+    void aDeliverStreamWhoseClientHasLeftEndsAsUnknown(Status.Code code) {
+        PrometheusMeters meters = new PrometheusMeters();
+        ServerMetrics metrics = new ServerMetrics(List.of(new DeliverGrpc.DeliverImplBase() {}.bindService()), meters);
+
+        metrics.newServerStreamTracer("protos.Deliver/DeliverFiltered", new Metadata())
+                .streamClosed(code.toStatus());
+
+        assertThat(meters.scrape().replace("\"", ""))
+                .contains(
+                        "grpc_server_stream_request_duration_count{code=Unknown,method=DeliverFiltered,service=protos_Deliver} 1");
     }
 
     @Test
