@@ -4,6 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.crypto.sign.EcdsaSignature;
+import dev.grapevine.crypto.sign.HashFamily;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.RefusedException;
 import java.io.IOException;
@@ -13,9 +16,11 @@ import java.security.PublicKey;
 import java.security.SignatureException;
 import java.security.interfaces.ECKey;
 import java.time.Instant;
+import java.util.Optional;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.jspecify.annotations.Nullable;
 
 /** A parsed X.509 certificate, its bytes kept. Equal if the bytes are. */
@@ -34,6 +39,8 @@ final class Certificate {
     private volatile @Nullable Certificate provenIssuer;
     /** Read once, since every signature asks for it and reading a date is slow. */
     private volatile @Nullable Instant notAfter;
+    /** A CA keeps its verifier, which becomes faster as it checks the certificates of many members. */
+    private volatile @Nullable PayloadVerifier verifier;
 
     private Certificate(ByteString der) throws RefusedException {
         this.der = der;
@@ -149,14 +156,35 @@ final class Certificate {
             return;
         }
         try {
-            // Over the bytes that came, which can be more than the structure holds.
-            if (!SignatureAlgorithms.verify(structure.getSignatureAlgorithm(), parent.publicKey(), signature, signed)) {
+            if (!isSignedBy(parent)) {
                 throw new SignatureException("the signature does not match");
             }
             provenIssuer = parent;
         } catch (GeneralSecurityException | RuntimeException e) {
             throw new RefusedException("bad-certificate-signature", "not signed by " + parent + ": " + e.getMessage());
         }
+    }
+
+    /** The signature covers the bytes that came, which can be more than the structure holds. */
+    private boolean isSignedBy(Certificate parent) throws RefusedException, GeneralSecurityException {
+        Optional<EcdsaSignature> canonical =
+                EcdsaSignature.parse(signature).filter(parsed -> parsed.toDer().equals(signature));
+        if (signatureAlgorithm().equals(X9ObjectIdentifiers.ecdsa_with_SHA256)
+                && canonical.isPresent()
+                && parent.publicKey() instanceof ECKey key) {
+            return parent.verifier()
+                    .verify(canonical.get().withLowS(key.getParams().getOrder()).toDer(), signed);
+        }
+        return SignatureAlgorithms.verify(structure.getSignatureAlgorithm(), parent.publicKey(), signature, signed);
+    }
+
+    private PayloadVerifier verifier() throws RefusedException {
+        PayloadVerifier known = verifier;
+        if (known == null) {
+            known = SignatureProvider.bouncyCastle().verifier(publicKey(), HashFamily.SHA2);
+            verifier = known;
+        }
+        return known;
     }
 
     boolean isSelfSigned() {

@@ -21,7 +21,7 @@ final class KeyTables {
     static final int SIGHTINGS = 512;
 
     static final int KEY_WIDTH = 10;
-    static final int GENERATOR_WIDTH = 12;
+    static final int GENERATOR_WIDTH = 13;
 
     private static final Logger LOG = LoggerFactory.getLogger(KeyTables.class);
     private static final long MAX_BYTES = 32 << 20;

@@ -17,16 +17,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks signatures under one configuration of a channel. Each identity is evaluated once; a new configuration needs a new object.
  * Safe from any thread.
  */
 public final class Signatures {
-    /** Identities that are remembered, those that were refused included. With more, all are forgotten and the next ones kept. */
+    /** Identities that are remembered, those that were refused included. With more, a new one replaces an arbitrary other. */
     private static final int MAX_REMEMBERED = 10_000;
 
     private static final MessageType IDENTITY = MessageType.of(SerializedIdentity.getDescriptor());
@@ -36,10 +39,20 @@ public final class Signatures {
     /** By the digest of the serialised identity, which is quicker to compute than its hash code, and which nobody can make collide. */
     private final Map<ByteString, Optional<Signer>> remembered = new ConcurrentHashMap<>();
 
+    /** The keys of {@link #remembered}. Forgetting the eldest, or all, would leave no hits if more clients than this take turns. */
+    private final AtomicReferenceArray<@Nullable ByteString> places;
+
+    private final AtomicInteger taken = new AtomicInteger();
+
     private record Claim(Signer signer, BooleanSupplier isGood) {}
 
     public Signatures(Msps msps) {
+        this(msps, MAX_REMEMBERED);
+    }
+
+    Signatures(Msps msps, int capacity) {
         this.msps = msps;
+        this.places = new AtomicReferenceArray<>(capacity);
     }
 
     /** Adds a signature to a batch. The result says whether it is the signature of a valid member of the channel. */
@@ -84,11 +97,20 @@ public final class Signatures {
         // The signer must not hold on to the block that its certificate came in.
         ByteString copy = ByteString.copyFrom(serialized.toByteArray());
         Optional<Signer> signer = deserialize(copy).map(Signer::new);
-        if (remembered.size() >= MAX_REMEMBERED) {
-            remembered.clear();
+        if (remembered.putIfAbsent(digest, signer) == null) {
+            makeRoomFor(digest);
         }
-        remembered.put(digest, signer);
         return signer;
+    }
+
+    private void makeRoomFor(ByteString digest) {
+        int capacity = places.length();
+        int free = taken.getAndUpdate(count -> Math.min(count + 1, capacity));
+        int place = free < capacity ? free : Math.floorMod(digest.hashCode(), capacity);
+        ByteString replaced = places.getAndSet(place, digest);
+        if (replaced != null) {
+            remembered.remove(replaced);
+        }
     }
 
     private Optional<Identity> deserialize(ByteString serialized) {
