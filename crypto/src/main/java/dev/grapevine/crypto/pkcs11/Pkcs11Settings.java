@@ -29,7 +29,7 @@ public record Pkcs11Settings(
         String library, String label, String pin, Map<String, String> keyIds, Optional<String> altId)
         implements KeySource {
     /** A library's logins belong to the whole process. So do these sessions, which survive the restart of a peer with new certificates. */
-    private static final Map<List<String>, TokenKey.Token> TOKENS = new ConcurrentHashMap<>();
+    static final Map<List<String>, TokenKey.Token> TOKENS = new ConcurrentHashMap<>();
 
     public Pkcs11Settings {
         keyIds = Map.copyOf(keyIds);

@@ -7,6 +7,9 @@ import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
 import dev.grapevine.crypto.pem.Pem;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -16,6 +19,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** Tokens of Debian's {@code softhsm2} in a directory of their own. */
 public final class SoftHsm {
@@ -27,6 +32,8 @@ public final class SoftHsm {
     private static final Path TOOL = Path.of("/usr/bin/softhsm2-util");
     private static final String CONFIGURATION = "SOFTHSM2_CONF";
     private static final int MAX_SLOTS = 16;
+    /** PKCS#11 forbids closing a session during a call in it, and SoftHSM then crashes the process. */
+    private static final ReadWriteLock CALLS = new ReentrantReadWriteLock();
 
     private final Path directory;
     private final Path configuration;
@@ -83,10 +90,38 @@ public final class SoftHsm {
         NativeLibrary.getInstance(Platform.C_LIBRARY_NAME)
                 .getFunction("setenv")
                 .invokeInt(new Object[] {CONFIGURATION, configuration.toString(), 1});
+        trackCalls();
     }
 
-    /** Closes all sessions of this JVM behind the back of their users, which also logs it out. */
+    /** Lets {@link #closeAllSessions} wait for the calls of this JVM's signers. Call it before the first signer is made. */
+    public static void trackCalls() {
+        Cryptoki library = new NativeCryptoki(LIBRARY);
+        InvocationHandler tracked = (proxy, method, arguments) -> {
+            CALLS.readLock().lock();
+            try {
+                return method.invoke(library, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            } finally {
+                CALLS.readLock().unlock();
+            }
+        };
+        Object proxy =
+                Proxy.newProxyInstance(Cryptoki.class.getClassLoader(), new Class<?>[] {Cryptoki.class}, tracked);
+        Pkcs11Settings.TOKENS.put(List.of(LIBRARY, LABEL, PIN), TokenKey.Token.of((Cryptoki) proxy, LABEL, PIN));
+    }
+
+    /** Closes all sessions of this JVM between two calls and behind the back of their users, which also logs it out. */
     public static void closeAllSessions() {
+        CALLS.writeLock().lock();
+        try {
+            closeSessionsOfAllSlots();
+        } finally {
+            CALLS.writeLock().unlock();
+        }
+    }
+
+    private static void closeSessionsOfAllSlots() {
         NativeLibrary library = NativeLibrary.getInstance(LIBRARY);
         long[] slots = new long[MAX_SLOTS];
         long[] count = {slots.length};

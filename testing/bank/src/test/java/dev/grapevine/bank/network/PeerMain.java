@@ -15,6 +15,9 @@ final class PeerMain {
         Thread watcher = new Thread(PeerMain::exitAtEndOfInput, "parent-watcher");
         watcher.setDaemon(true);
         watcher.start();
+        if (System.getenv("SOFTHSM2_CONF") != null) {
+            SoftHsm.trackCalls();
+        }
         Grapevine.main(arguments);
     }
 
