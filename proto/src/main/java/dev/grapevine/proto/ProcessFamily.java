@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * A process and all its descendants. Most descendants are known by their parents. Orphans, such as programs in the background, carry
@@ -56,10 +55,6 @@ public final class ProcessFamily {
             }
         }
         noteDescendants();
-        return knownToRun();
-    }
-
-    private synchronized Set<ProcessHandle> knownToRun() {
         known.removeIf(each -> !each.isAlive());
         Set<ProcessHandle> found = new HashSet<>(known);
         found.removeIf(each -> !isRunning(each));
@@ -87,24 +82,13 @@ public final class ProcessFamily {
      * @return false if a process is still running
      */
     public boolean terminate(Duration grace) {
-        return terminate(this::living, grace);
-    }
-
-    /** Terminates only the processes that have been seen already. This saves the milliseconds of a search among all processes of the system. */
-    public boolean terminateKnown(Duration grace) {
-        return terminate(this::knownToRun, grace);
-    }
-
-    private static boolean terminate(Supplier<Set<ProcessHandle>> members, Duration grace) {
-        return signalAndWait(members, ProcessHandle::destroy, grace)
-                || signalAndWait(members, ProcessHandle::destroyForcibly, grace);
+        return signalAndWait(ProcessHandle::destroy, grace) || signalAndWait(ProcessHandle::destroyForcibly, grace);
     }
 
     /** A process that starts after the signal may be cleaning up for its parent, so it is signalled only when the earlier ones have exited. */
-    private static boolean signalAndWait(
-            Supplier<Set<ProcessHandle>> members, Consumer<ProcessHandle> signal, Duration grace) {
+    private boolean signalAndWait(Consumer<ProcessHandle> signal, Duration grace) {
         long end = System.nanoTime() + grace.toNanos();
-        for (Set<ProcessHandle> left = members.get(); !left.isEmpty(); left = members.get()) {
+        for (Set<ProcessHandle> left = living(); !left.isEmpty(); left = living()) {
             left.forEach(signal);
             // Only a parent is told of an exit. ProcessHandle.onExit polls too, and never completes for a zombie.
             do {

@@ -107,11 +107,6 @@ final class BuilderProcess {
         family.noteDescendants();
     }
 
-    /** Stops the program and the descendants that have been noted, and waits for that. {@link #terminate} has to follow. */
-    void terminateKnown() {
-        boolean unused = family.terminateKnown(grace);
-    }
-
     /** Stops the program and all that it has started, and waits for that. Its stderr stays open for its last words. */
     void terminate() {
         if (!family.terminate(grace)) {

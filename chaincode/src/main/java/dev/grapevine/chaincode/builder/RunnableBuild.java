@@ -93,14 +93,9 @@ record RunnableBuild(PackageId id, KeptBuild kept, ExternalBuilder builder, Proc
         @Override
         public CompletableFuture<Void> stop(String reason) {
             registration.withdraw(reason);
-            if (registration.hasDisconnected()) {
-                // Clients may be waiting for the restart, so the search for orphans runs beside it.
-                process.terminateKnown();
-                threads.execute(process::terminate);
-            } else {
-                // A shim exits when its stream ends, so the signal comes first, or its own handler would never run.
-                process.terminate();
-            }
+            // A shim exits when its stream ends, so the signal comes first, or the chaincode's own handler would never
+            // run.
+            process.terminate();
             registration.end(reason);
             // The next launch has a directory of its own, and need not wait for the disk.
             threads.execute(() -> Directories.discard(launch));

@@ -22,12 +22,6 @@ public final class Registration {
         return ready;
     }
 
-    /** Says whether the chaincode has registered, and its stream has ended since. */
-    public boolean hasDisconnected() {
-        return ready.handle((stream, failure) -> stream != null && !stream.isOpen())
-                .getNow(false);
-    }
-
     /** Fails the launch because its process has exited. After the chaincode has registered, this has no effect. */
     public void exited(String reason) {
         ready.completeExceptionally(new LaunchException("chaincode registration failed", reason));

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -199,22 +198,6 @@ class RunnableBuildTest extends BuilderFixture {
             peer.stop().join();
 
             assertThat(builders.alive()).isEmpty();
-        }
-    }
-
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    void theBackgroundProcessOfACrashedChaincodeIsStoppedBesideTheRestart() throws IOException {
-        Launches peer = installed(builders.running(ScriptedBuilders.ORPHAN + RUN));
-        peer.keep(Set.of(shop));
-        List<ProcessHandle> first;
-        try (TestShim killed = builders.register(1)) {
-            peer.open(shop).join();
-            first = builders.alive();
-        }
-
-        try (TestShim again = builders.register(2)) {
-            eventually(() -> assertThat(builders.alive()).hasSize(2).doesNotContainAnyElementsOf(first));
         }
     }
 }
