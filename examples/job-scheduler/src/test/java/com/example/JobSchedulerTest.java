@@ -88,7 +88,9 @@ class JobSchedulerTest {
             type(0, "1000");
             next("end 1000");
 
+            // A job that only its writer has would die with that member, so two members write it.
             type(1, "5000000");
+            type(2, "5000000");
             int killed = Integer.parseInt(next("begin 5000000").substring(0, 1));
             members.get(killed).destroyForcibly();
 
