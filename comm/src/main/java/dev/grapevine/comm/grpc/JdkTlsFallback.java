@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sides with which the next TLS handshake is for Java's implementation, because the last one has failed with the bundled BoringSSL as it does
+ * The clients' hosts with which the next TLS handshake is for Java's implementation, because the last one has failed with the bundled BoringSSL as it does
  * with a {@linkplain TlsKeyKind#RARE rare key}. Safe from any thread.
  */
 final class JdkTlsFallback {
@@ -34,12 +34,5 @@ final class JdkTlsFallback {
         } else {
             sides.remove(side);
         }
-    }
-
-    /** A handshake has come to nothing: the next one is for the other implementation. */
-    synchronized boolean toggle(String side) {
-        boolean was = contains(side);
-        set(side, !was);
-        return was;
     }
 }

@@ -39,8 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class TlsContexts {
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
-    /** Of the servers that we dial. */
-    private static final JdkTlsFallback SERVERS = new JdkTlsFallback();
+    private static final ServerTlsChoice SERVERS = new ServerTlsChoice();
 
     private TlsContexts() {}
 
@@ -68,14 +67,13 @@ final class TlsContexts {
                         .isPresent()
                 ? client(own, roots, anywhere, true)
                 : new EitherTls(
-                        client(own, roots, anywhere, false), () -> client(own, roots, anywhere, true), SERVERS::toggle);
+                        client(own, roots, anywhere, false), () -> client(own, roots, anywhere, true), host -> false);
     }
 
     /** @param java whether to use Java's implementation, which needs no second attempt whatever the server's key is */
     static SslContext client(
             Optional<? extends KeyManager> own, List<X509Certificate> roots, boolean anywhere, boolean java) {
-        SslContextBuilder builder =
-                SslContextBuilder.forClient().trustManager(new ServerTrust(roots, anywhere, SERVERS));
+        SslContextBuilder builder = SslContextBuilder.forClient().trustManager(new ServerTrust(roots, anywhere));
         own.ifPresent(builder::keyManager);
         return build(builder, java);
     }
@@ -123,7 +121,7 @@ final class TlsContexts {
 
         /**
          * @param java called once, when it is needed: it brings hundreds of classes with it
-         * @param rare whether a side is for Java's; given the address that is dialled, or the host that has dialled us
+         * @param rare whether a host that has dialled us is met with Java's implementation
          */
         EitherTls(SslContext bundled, Supplier<SslContext> java, Predicate<String> rare) {
             this.bundled = bundled;
@@ -131,8 +129,8 @@ final class TlsContexts {
             this.rare = rare;
         }
 
-        private SslContext of(String side) {
-            return rare.test(side) ? java() : bundled;
+        private SslContext of(boolean withJava) {
+            return withJava ? java() : bundled;
         }
 
         private synchronized SslContext java() {
@@ -143,12 +141,14 @@ final class TlsContexts {
 
         @Override
         public SSLEngine newEngine(ByteBufAllocator buffers) {
-            return of(InboundConnection.arriving()).newEngine(buffers);
+            return of(rare.test(InboundConnection.arriving())).newEngine(buffers);
         }
 
         @Override
         public SSLEngine newEngine(ByteBufAllocator buffers, String host, int port) {
-            return of(host + ":" + port).newEngine(buffers, host, port);
+            return isClient()
+                    ? SERVERS.newEngine(host, port, withJava -> of(withJava).newEngine(buffers, host, port))
+                    : newEngine(buffers);
         }
 
         @Override
@@ -209,21 +209,16 @@ final class TlsContexts {
     private static final class ServerTrust extends EngineTrust {
         private final X509ExtendedTrustManager anchored;
         private final boolean anywhere;
-        private final JdkTlsFallback servers;
 
-        /** @param servers told of each server that has shown a certificate of which kind its key is */
-        ServerTrust(List<X509Certificate> roots, boolean anywhere, JdkTlsFallback servers) {
+        ServerTrust(List<X509Certificate> roots, boolean anywhere) {
             this.anywhere = anywhere;
-            this.servers = servers;
             this.anchored = TlsTrust.manager(roots);
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
                 throws CertificateException {
-            servers.set(
-                    engine.getPeerHost() + ":" + engine.getPeerPort(),
-                    TlsKeyKind.of(chain[0].getPublicKey()) == TlsKeyKind.RARE);
+            SERVERS.shown(engine, TlsKeyKind.of(chain[0].getPublicKey()));
             // Without the engine, so that Java does not judge the host's name by its own rules.
             anchored.checkServerTrusted(chain, authType);
             DialledHost host = DialledHost.of(engine);
