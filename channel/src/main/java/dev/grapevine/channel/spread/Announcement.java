@@ -1,7 +1,7 @@
 package dev.grapevine.channel.spread;
 
 import dev.grapevine.proto.PkiId;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -21,15 +21,15 @@ record Announcement(SpreadContext context, BlockName name, long place) {
     void tell(Predicate<PkiId> lacking) {
         PeerRing ring = context.capable().get();
         int turn = (int) Long.remainderUnsigned(name.number(), DISTANCES);
-        Set<PkiId> told = new HashSet<>();
+        Set<PkiId> told = new LinkedHashSet<>();
         for (int digest = 0; digest < SpreadTuning.DIGESTS; digest++) {
             int steps = Math.max(1, Integer.highestOneBit(ring.size()) >> (turn + digest) % DISTANCES);
             PkiId next = ring.find(place, steps, peer -> lacking.test(peer) && !told.contains(peer));
             if (next != null) {
                 told.add(next);
-                context.outbox().tell(next, name);
             }
         }
+        context.outbox().tell(told, name);
     }
 
     /** Announces the block to the first receiver of our next block, so that the link exists by then. */

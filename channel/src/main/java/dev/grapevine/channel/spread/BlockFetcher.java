@@ -31,7 +31,7 @@ final class BlockFetcher {
     private final Scheduler scheduler;
     private final Audience audience;
     private final Consumer<String> drop;
-    private final DelayEstimate patience = SpreadContext.estimate(PATIENT_DEVIATIONS);
+    private final DelayEstimate patience = SpreadContext.estimate(PATIENT_DEVIATIONS, SpreadTuning.LEAST_PATIENCE);
     private final DelayEstimate answers;
     private final Map<BlockName, AnnouncedBlock> wants = new LinkedHashMap<>();
     private final Map<PkiId, Integer> byDiscoverer = new HashMap<>();

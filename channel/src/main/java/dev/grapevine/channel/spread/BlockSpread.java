@@ -8,6 +8,7 @@ import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.time.Scheduler;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,8 @@ public final class BlockSpread {
     /** A peer that is taken for silent too early is offered the block once more, which is a small message. */
     private static final int ANSWER_DEVIATIONS = 2;
 
+    private static final Duration LEAST_ANSWER_TIME = Duration.ofMillis(50);
+
     private final SpreadContext context;
     private final Audience audience;
     private final DigestOutbox outbox;
@@ -44,7 +47,7 @@ public final class BlockSpread {
     public BlockSpread(Scheduler scheduler, int plainPeers, Audience audience, Consumer<String> drop) {
         this.audience = audience;
         this.outbox = new DigestOutbox(scheduler, audience, SpreadTuning.GATHER);
-        DelayEstimate answers = SpreadContext.estimate(ANSWER_DEVIATIONS);
+        DelayEstimate answers = SpreadContext.estimate(ANSWER_DEVIATIONS, LEAST_ANSWER_TIME);
         this.wants = new BlockFetcher(scheduler, audience, answers, drop);
         this.context = new SpreadContext(
                 scheduler,
@@ -183,12 +186,17 @@ public final class BlockSpread {
     private Forwarding begin(BlockName block, int size) {
         Forwarding spread = new Forwarding(context, block, size);
         spreads.put(block, spread);
-        new Alarm(context.scheduler()).set(SpreadTuning.DIGEST_DELAY, () -> {
+        new Alarm(context.scheduler()).set(digestDelay(), () -> {
             if (!stopped) {
                 spread.announce();
             }
         });
         return spread;
+    }
+
+    private Duration digestDelay() {
+        boolean isLan = context.answers().late().compareTo(LEAST_ANSWER_TIME) <= 0;
+        return isLan ? SpreadTuning.DIGEST_DELAY_IN_LAN : SpreadTuning.DIGEST_DELAY;
     }
 
     /** A capable peer says which blocks it has. */

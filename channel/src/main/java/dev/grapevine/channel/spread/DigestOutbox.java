@@ -8,6 +8,8 @@ import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -37,26 +39,37 @@ final class DigestOutbox {
     }
 
     void tell(PkiId peer, BlockName block) {
-        say(peer, digests -> digests.addDigest(digest(block)));
+        tell(List.of(peer), block);
+    }
+
+    /** Tells several peers at the same moment, which wakes the loop and the network thread only once. */
+    void tell(Collection<PkiId> peers, BlockName block) {
+        if (!peers.isEmpty()) {
+            say(peers, digests -> digests.addDigest(digest(block)));
+        }
     }
 
     /** Tells a peer that we keep no block from this number on. */
     void refuse(PkiId peer, long limit) {
-        say(peer, digests -> digests.setLimit(limit));
+        say(List.of(peer), digests -> digests.setLimit(limit));
     }
 
-    private void say(PkiId peer, Consumer<BlockDigests.Builder> what) {
+    private void say(Collection<PkiId> peers, Consumer<BlockDigests.Builder> what) {
         if (!alarm.isSet()) {
             long early = nextFlush - scheduler.nanoTime();
             if (early <= 0) {
                 nextFlush = scheduler.nanoTime() + gather.toNanos();
                 BlockDigests.Builder first = BlockDigests.newBuilder();
                 what.accept(first);
-                send(peer, first);
+                peers.forEach(peer -> send(peer, first));
                 return;
             }
             alarm.set(Duration.ofNanos(early), this::flush);
         }
+        peers.forEach(peer -> gather(peer, what));
+    }
+
+    private void gather(PkiId peer, Consumer<BlockDigests.Builder> what) {
         BlockDigests.Builder digests = waiting.computeIfAbsent(peer, each -> BlockDigests.newBuilder());
         what.accept(digests);
         if (digests.getDigestCount() >= MAX_DIGESTS) {

@@ -28,11 +28,10 @@ record SpreadContext(
     /** After this time every answer is late. */
     static final Duration ALWAYS_LATE = Duration.ofSeconds(1);
 
-    private static final Duration NEVER_LATE = Duration.ofMillis(50);
     private static final Duration LATE_AT_FIRST = Duration.ofMillis(150);
 
-    /** A new estimate of a delay between two peers, which is late so many deviations above its mean. */
-    static DelayEstimate estimate(int deviations) {
-        return new DelayEstimate(deviations, NEVER_LATE, LATE_AT_FIRST, ALWAYS_LATE);
+    /** A new estimate of a delay between two peers, which is late so many deviations above its mean, and never below {@code least}. */
+    static DelayEstimate estimate(int deviations, Duration least) {
+        return new DelayEstimate(deviations, least, LATE_AT_FIRST, ALWAYS_LATE);
     }
 }

@@ -29,8 +29,17 @@ public final class SpreadTuning {
      */
     static final int DIGESTS = 2;
 
-    /** Until they are told; by then most have the block. */
+    /** The time until they are told; by then most have the block. */
     static final Duration DIGEST_DELAY = Duration.ofMillis(20);
+
+    /**
+     * The same where acknowledgements come quickly. Nobody would act on an earlier digest there, and it would compete with the block for CPU
+     * time.
+     */
+    static final Duration DIGEST_DELAY_IN_LAN = Duration.ofMillis(40);
+
+    /** The least time for which a peer that has been told waits for the tree, before it asks for the block. */
+    static final Duration LEAST_PATIENCE = Duration.ofMillis(30);
 
     /** How long acknowledgements and digests are gathered that follow others. */
     static final Duration GATHER = Duration.ofMillis(10);
