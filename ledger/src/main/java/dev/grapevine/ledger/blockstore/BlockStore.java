@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.rocksdb.RocksDBException;
@@ -287,7 +288,7 @@ public final class BlockStore extends ChannelDatabase {
         List<ByteString> ids = block.getData().getDataList().stream()
                 .map(TransactionParser::id)
                 .toList();
-        write(block, true, ids, (open, batch) -> {});
+        write(block, true, ids, index -> false, (open, batch) -> {});
     }
 
     /**
@@ -295,14 +296,15 @@ public final class BlockStore extends ChannelDatabase {
      *
      * @param keep whether the block is to be stored, too, if it is not there yet
      * @param ids those of its transactions, as {@link TransactionParser#id} finds them
+     * @param isNew tells by a transaction's position whether validation has found that no earlier block has its id
      */
-    public void write(Block block, boolean keep, List<ByteString> ids, Change consequences) {
+    public void write(Block block, boolean keep, List<ByteString> ids, IntPredicate isNew, Change consequences) {
         boolean isNext = keep && block.getHeader().getNumber() == height;
         write((open, batch) -> {
             if (isNext) {
                 put(open, batch, block);
             }
-            putIds(open, batch, block.getHeader().getNumber(), ids);
+            putIds(open, batch, block.getHeader().getNumber(), ids, isNext ? isNew : index -> false);
             consequences.put(open, batch);
         });
         height += isNext ? 1 : 0;
@@ -318,13 +320,14 @@ public final class BlockStore extends ChannelDatabase {
     }
 
     /** Notes where the transactions are. The first place of an id counts, so the last one is put first. */
-    private static void putIds(RocksTables open, WriteBatch batch, long number, List<ByteString> ids)
+    private static void putIds(
+            RocksTables open, WriteBatch batch, long number, List<ByteString> ids, IntPredicate isNew)
             throws RocksDBException {
         for (int index = ids.size() - 1; index >= 0; index--) {
             ByteString id = ids.get(index);
             if (!id.isEmpty()) {
                 byte[] key = Keys.transaction(id);
-                byte[] known = open.db().get(open.of(Table.IDS), key);
+                byte[] known = isNew.test(index) ? null : open.db().get(open.of(Table.IDS), key);
                 TransactionPosition place = new TransactionPosition(number, index);
                 if (known == null
                         || (known.length > 0 && ChainKeys.position(known).isAfter(place))) {

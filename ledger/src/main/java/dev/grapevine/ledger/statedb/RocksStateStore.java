@@ -218,7 +218,7 @@ public final class RocksStateStore implements StateStore {
         Set<ByteString> users = newMetadataUsers(block.updates());
         // Before the write, after which a snapshot may show the keys at any moment. A chaincode too many does no harm.
         withMetadata.addAll(users);
-        chain.write(block.block(), folder == null, block.transactionIds(), withParticipants(write -> {
+        chain.write(block.block(), folder == null, block.transactionIds(), block::hasNewId, withParticipants(write -> {
             StateBatch changes = new StateBatch(write);
             changes.add(block);
             for (Expiry expiry : over) {

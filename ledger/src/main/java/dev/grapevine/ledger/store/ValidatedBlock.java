@@ -43,6 +43,12 @@ public record ValidatedBlock(
         return block.getHeader().getNumber();
     }
 
+    /** Whether a transaction's id is known to be in no earlier block. A configuration is valid even with a repeated id. */
+    public boolean hasNewId(int transaction) {
+        return codes.byteAt(transaction) == TxValidationCode.VALID_VALUE
+                && updates.get(Space.CHANNEL, Space.CONFIGURATION_KEY) == null;
+    }
+
     /**
      * The properties by which transactions are counted.
      *

@@ -5,6 +5,7 @@ import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,14 +17,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The last state that a block's transactions give each key they change. Everything is ordered by bytes. */
 public final class Updates {
+    private static final int FILTER_BITS = 1 << 16;
+
+    /** A bit for the hash of each key. Most lookups are of other keys, and end here. Unlike a hash table, it does not suffer from chosen keys. */
+    private final BitSet filter = new BitSet();
 
     private final SortedMap<Space, NavigableMap<ByteString, StateEntry>> spaces = new TreeMap<>();
     private final Set<Map.Entry<Space, ByteString>> metadataOnly = new HashSet<>();
 
     /** The new entry of a key; null if the key is left alone. */
     public @Nullable StateEntry get(Space space, ByteString key) {
-        NavigableMap<ByteString, StateEntry> keys = spaces.get(space);
+        NavigableMap<ByteString, StateEntry> keys = filter.get(bit(key)) ? spaces.get(space) : null;
         return keys == null ? null : keys.get(key);
+    }
+
+    private static int bit(ByteString key) {
+        return key.hashCode() & (FILTER_BITS - 1);
     }
 
     /** Whether the block gives a key new metadata and leaves its value as earlier blocks have written it. */
@@ -62,6 +71,7 @@ public final class Updates {
         if (!metadataOnly.isEmpty()) {
             metadataOnly.remove(Map.entry(space, key));
         }
+        filter.set(bit(key));
         spaces.computeIfAbsent(space, first -> new TreeMap<>(KeyOrder.BYTES)).put(key, entry);
     }
 
