@@ -44,6 +44,8 @@ record SteadyBlocks(int bytes, double rate, int seconds) {
             List<Block> blocks = network.make(count, bytes);
             Arrivals arrivals = new Arrivals(network.peers(), warmUp + count + 1);
             settings.say("letting it settle for " + SETTLING.toSeconds() + " s, then measuring idle cost");
+            // The measured blocks reuse the memory of the warm-up, as in a peer whose heap has stopped growing.
+            System.gc();
             Waiting.rest(SETTLING);
             Usage.Sum idle = Usage.during(IDLE, network);
             settings.say(count + " blocks in " + seconds + " s");
