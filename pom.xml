@@ -45,6 +45,7 @@
     <module>testing/interop</module>
     <module>testing/fuzzing</module>
     <module>testing/bank</module>
+    <module>testing/lint</module>
   </modules>
 
   <properties>
@@ -80,8 +81,6 @@
     <dependencyLock.skipLock>true</dependencyLock.skipLock>
     <!-- Lint that older compilers do not know. -->
     <lint.newer/>
-    <!-- Nullness is checked in every package of the main code. The fields that picocli fills count as initialised. -->
-    <lint.nullness>-XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</lint.nullness>
     <!-- Tests that mostly wait for sockets exit before C2 has paid for its work. Modules whose tests mostly compute select C2, with little inlining. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
     <test.jvm.c2>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600</test.jvm.c2>
@@ -133,6 +132,16 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
+      <dependency><groupId>com.owlike</groupId><artifactId>genson</artifactId><version>1.6</version></dependency>
+      <!-- These two use the project's Jackson, gRPC, protobuf and Bouncy Castle. -->
+      <dependency>
+        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>1.5.9</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><version>2.5.10</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -280,37 +289,19 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <failOnWarning>true</failOnWarning>
+          <proc>none</proc>
           <compilerArgs>
             <!-- Else texts are put together by code that is made at each start. -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>-Xlint:all,-processing,-serial,-try,-options${lint.newer}</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:StringConcatToTextBlock:OFF -Xep:EffectivelyPrivate:OFF ${lint.nullness}</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
         <executions>
           <execution>
-            <!-- Tests pass null on purpose, and fill their fields before each test. -->
             <id>default-compile</id>
             <configuration>
               <!-- A link to something that is gone would otherwise stop only a release. -->
               <compilerArgs combine.children="append"><arg>-Xdoclint:reference/private</arg></compilerArgs>
-              <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
           </execution>
         </executions>
@@ -402,9 +393,7 @@
             <configuration>
               <failOnWarning>false</failOnWarning>
               <showWarnings>false</showWarnings>
-              <proc>none</proc>
               <compilerArgs combine.self="override"><arg>-XDstringConcat=inline</arg></compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
             </configuration>
           </plugin>
         </plugins>

@@ -1,6 +1,7 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- The bans that neither the compiler nor ArchUnit can see. Formatting is Spotless' business. -->
+<!-- The bans that neither the compiler nor ArchUnit can see. Spotless checks formatting and unused imports, and Error Prone finds empty catch
+     blocks. All rules here are patterns, because Checkstyle's parser would cost half a minute. -->
 <module name="Checker">
   <property name="fileExtensions" value="java"/>
   <!-- One loop per node: the protocol modules hold no locks. -->
@@ -20,16 +21,18 @@
     <property name="format" value="Signature\.getInstance\(\s*&quot;[^&quot;]*&quot;\s*\)"/>
     <property name="message" value="Name the provider; the JDK's default is ten times slower."/>
   </module>
+  <module name="RegexpSingleline">
+    <property name="id" value="noStarImport"/>
+    <property name="format" value="^import .*\*;"/>
+    <property name="message" value="Import each class or member by its name."/>
+  </module>
+  <module name="RegexpSingleline">
+    <property name="id" value="illegalImport"/>
+    <property name="format" value="^import (static )?(sun|java\.util\.logging)\."/>
+    <property name="message" value="Use the JDK's public API, and SLF4J for logging."/>
+  </module>
   <module name="SuppressionSingleFilter">
     <property name="id" value="noSynchronized"/>
     <property name="files" value="[\\/](proto|crypto|chaincode|node|replication|services|orderer|peer-node|simulation|cli|interop)[\\/]src[\\/]|[\\/]src[\\/]test[\\/]|[\\/]comm[\\/]src[\\/]main[\\/].*[\\/]grpc[\\/]"/>
-  </module>
-  <module name="TreeWalker">
-    <module name="AvoidStarImport"/>
-    <module name="EmptyCatchBlock"/>
-    <module name="IllegalImport">
-      <property name="illegalPkgs" value="sun, java.util.logging"/>
-    </module>
-    <module name="UnusedImports"/>
   </module>
 </module>

@@ -24,10 +24,7 @@
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.hyperledger.fabric</groupId><artifactId>fabric-gateway</artifactId><scope>test</scope></dependency>
     <!-- The shim uses the project's gRPC, protobuf and Bouncy Castle. Without the contract API, it needs only the two libraries below it. -->
-    <dependency>
-      <groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><version>2.5.10</version><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <dependency><groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><scope>test</scope></dependency>
     <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.11.0</version><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.62.0</version><scope>test</scope></dependency>
   </dependencies>

@@ -30,12 +30,9 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-micrometer</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.hyperledger.fabric</groupId><artifactId>fabric-gateway</artifactId><scope>test</scope></dependency>
     <!-- The samples in Java need it. -->
-    <dependency><groupId>com.owlike</groupId><artifactId>genson</artifactId><version>1.6</version><scope>test</scope></dependency>
+    <dependency><groupId>com.owlike</groupId><artifactId>genson</artifactId><scope>test</scope></dependency>
     <!-- To compile a contract against. It runs in a process of its own, with the libraries of examples/claims-contract. -->
-    <dependency>
-      <groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><version>2.5.10</version><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <dependency><groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -1,0 +1,102 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.grapevine</groupId>
+    <artifactId>grapevine</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>grapevine-lint</artifactId>
+  <packaging>pom</packaging>
+  <name>Grapevine lint</name>
+  <description>Runs Error Prone and NullAway on the sources of all modules at once. Each compiler run loads them anew, so a run for each module takes twice as long.</description>
+
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
+    <lint.options>-Xplugin:ErrorProne -Xep:StringConcatToTextBlock:OFF -Xep:EffectivelyPrivate:OFF</lint.options>
+  </properties>
+
+  <!-- The libraries of all modules. The modules themselves are not needed, so the lint runs beside their tests. -->
+  <dependencies>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type><scope>compile</scope></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type><scope>compile</scope></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><type>test-jar</type><scope>compile</scope></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId><type>test-jar</type><scope>compile</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
+    <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
+    <dependency><groupId>org.hyperledger.fabric</groupId><artifactId>fabric-gateway</artifactId></dependency>
+    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
+    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId></dependency>
+    <dependency><groupId>com.owlike</groupId><artifactId>genson</artifactId></dependency>
+    <dependency><groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compileSourceRoots><root>${maven.multiModuleProjectDirectory}</root></compileSourceRoots>
+          <!-- These are projects of their own, which are built as a user's would be. -->
+          <excludes><exclude>examples/**</exclude><exclude>testing/compatibility/**</exclude></excludes>
+          <testExcludes><exclude>examples/**</exclude><exclude>testing/compatibility/**</exclude></testExcludes>
+          <useIncrementalCompilation>false</useIncrementalCompilation>
+          <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
+          <proc>none</proc>
+          <compilerArgs combine.self="override">
+            <arg>-XDcompilePolicy=simple</arg>
+            <arg>--should-stop=ifError=FLOW</arg>
+            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+          </compilerArgs>
+          <annotationProcessorPaths>
+            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+          </annotationProcessorPaths>
+        </configuration>
+        <executions>
+          <execution>
+            <id>main</id>
+            <phase>verify</phase>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <includes><include>*/src/main/java/**/*.java</include><include>testing/*/src/main/java/**/*.java</include></includes>
+              <!-- The fields that picocli fills count as initialised. -->
+              <compilerArgs combine.children="append">
+                <arg>${lint.options} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.children="append">
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Nullness is not checked here: tests pass null on purpose, and fill their fields before each test. -->
+            <id>tests</id>
+            <phase>verify</phase>
+            <goals><goal>testCompile</goal></goals>
+            <configuration>
+              <testIncludes><include>*/src/test*/java/**/*.java</include><include>testing/*/src/test*/java/**/*.java</include></testIncludes>
+              <compilerArgs combine.children="append">
+                <arg>--should-stop=ifNoError=FLOW</arg>
+                <arg>${lint.options}</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
