@@ -89,13 +89,13 @@ class JobSchedulerTest {
             next("end 1000");
 
             // A job that only its writer has would die with that member, so two members write it.
-            type(1, "5000000");
-            type(2, "5000000");
-            int killed = Integer.parseInt(next("begin 5000000").substring(0, 1));
+            type(1, "2000000");
+            type(2, "2000000");
+            int killed = Integer.parseInt(next("begin 2000000").substring(0, 1));
             members.get(killed).destroyForcibly();
 
-            assertThat(next("begin 5000000")).doesNotStartWith("" + killed);
-            assertThat(next("end 5000000")).doesNotStartWith("" + killed);
+            assertThat(next("begin 2000000")).doesNotStartWith("" + killed);
+            assertThat(next("end 2000000")).doesNotStartWith("" + killed);
         } finally {
             members.forEach(Process::destroyForcibly);
         }

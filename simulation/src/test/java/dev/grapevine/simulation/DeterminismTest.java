@@ -57,6 +57,8 @@ class DeterminismTest {
     private static String traceIn(Path java, long seed) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(List.of(
                         java.resolve("bin/java").toString(),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         TraceMain.class.getName(),
