@@ -42,8 +42,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LaunchedChaincodeTest {
     private static final int RESTARTS = Integer.getInteger("interop.restarts", 15);
 
-    /** Proposals that each peer has served before its chaincode is first killed. */
-    private static final int WARM_UP = 500;
+    /** Proposals that each peer serves first. A Grapevine peer builds a table for the client's key during the first thousand. */
+    private static final int WARM_UP = 5000;
 
     /** Transactions that must be committed after each step of a replacement. */
     private static final int MORE = 3;
