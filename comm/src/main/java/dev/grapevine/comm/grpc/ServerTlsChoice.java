@@ -10,11 +10,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the TLS implementation with which a server is dialled. The bundled BoringSSL is the faster one, but a server with a
  * {@linkplain TlsKeyKind#RARE rare key} refuses it before showing a certificate. So the choice changes after each handshake that has ended without a
- * certificate. A handshake in progress changes nothing, since one process often opens several connections to a server at once. Safe from any thread.
+ * certificate, until the server has shown a rare key. A handshake in progress changes nothing, since one process often opens several connections to a
+ * server at once. Safe from any thread.
  */
 final class ServerTlsChoice {
     private static final int CAPACITY = 1000;
     private static final Choice BUNDLED = new Choice(false, null);
+
+    /** A server that has shown a rare key gets no more trials. Java's implementation takes every key, so it also sees when the key has changed. */
+    private static final Choice RARE_KEY = new Choice(true, null);
 
     /** @param trial the engine of the oldest handshake that has not seen a certificate yet */
     private record Choice(boolean java, @Nullable SSLEngine trial) {}
@@ -33,7 +37,7 @@ final class ServerTlsChoice {
         boolean failed = trial != null && (trial.isInboundDone() || trial.isOutboundDone());
         boolean java = known.java() != failed;
         SSLEngine engine = engines.apply(java);
-        if (trial == null || failed) {
+        if (known.equals(BUNDLED) || failed) {
             byServer.put(name(host, port), new Choice(java, engine));
         }
         return engine;
@@ -43,7 +47,7 @@ final class ServerTlsChoice {
     void shown(SSLEngine engine, TlsKeyKind key) {
         String server = name(engine.getPeerHost(), engine.getPeerPort());
         if (key == TlsKeyKind.RARE) {
-            byServer.put(server, new Choice(true, null));
+            byServer.put(server, RARE_KEY);
         } else {
             byServer.remove(server);
         }
