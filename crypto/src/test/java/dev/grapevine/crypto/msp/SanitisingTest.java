@@ -10,6 +10,8 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.interfaces.ECPublicKey;
+import java.util.List;
+import java.util.function.BinaryOperator;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.DERBitString;
 import org.bouncycastle.asn1.DERSequence;
@@ -56,7 +58,24 @@ class SanitisingTest {
                 .isTrue();
     }
 
+    /** Each of these values solves the equation modulo the order, but Go demands that s lies between zero and the order. */
+    @Test
+    void aCertificateWhoseSIsOutOfRangeIsRefused() throws IOException {
+        List<BinaryOperator<BigInteger>> changes = List.of(
+                (order, s) -> order.add(s), (order, s) -> order.add(order).subtract(s), (order, s) -> s.negate());
+        for (BinaryOperator<BigInteger> change : changes) {
+            assertThat(msp.deserialize(Organisation.serialized(withS(low.pem(), change)))
+                            .accepted())
+                    .isEmpty();
+        }
+    }
+
     private ByteString highS(ByteString pem) throws IOException {
+        return withS(pem, BigInteger::subtract);
+    }
+
+    /** @param change computes the new s from the order of the curve and the old s */
+    private ByteString withS(ByteString pem, BinaryOperator<BigInteger> change) throws IOException {
         org.bouncycastle.asn1.x509.Certificate certificate = org.bouncycastle.asn1.x509.Certificate.getInstance(
                 Pem.first(pem).orElseThrow().content().toByteArray());
         BigInteger order = ((ECPublicKey)
@@ -66,9 +85,9 @@ class SanitisingTest {
         EcdsaSignature signature = EcdsaSignature.parse(
                         ByteString.copyFrom(certificate.getSignature().getOctets()))
                 .orElseThrow();
-        ByteString high = new EcdsaSignature(signature.r(), order.subtract(signature.s())).toDer();
+        ByteString der = new EcdsaSignature(signature.r(), change.apply(order, signature.s())).toDer();
         DERSequence changed = new DERSequence(new ASN1Encodable[] {
-            certificate.getTBSCertificate(), certificate.getSignatureAlgorithm(), new DERBitString(high.toByteArray())
+            certificate.getTBSCertificate(), certificate.getSignatureAlgorithm(), new DERBitString(der.toByteArray())
         });
         return Pem.encode("CERTIFICATE", ByteString.copyFrom(changed.getEncoded()));
     }
