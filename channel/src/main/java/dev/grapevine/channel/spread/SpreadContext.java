@@ -28,10 +28,11 @@ record SpreadContext(
     /** After this time every answer is late. */
     static final Duration ALWAYS_LATE = Duration.ofSeconds(1);
 
-    private static final Duration LATE_AT_FIRST = Duration.ofMillis(150);
+    /** Before the first measurement, a delay is late when it exceeds its lower limit by this much. */
+    private static final Duration FIRST_MARGIN = Duration.ofMillis(100);
 
     /** A new estimate of a delay between two peers, which is late so many deviations above its mean, and never below {@code least}. */
     static DelayEstimate estimate(int deviations, Duration least) {
-        return new DelayEstimate(deviations, least, LATE_AT_FIRST, ALWAYS_LATE);
+        return new DelayEstimate(deviations, least, least.plus(FIRST_MARGIN), ALWAYS_LATE);
     }
 }

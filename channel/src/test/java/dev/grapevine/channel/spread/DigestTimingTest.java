@@ -52,7 +52,7 @@ class DigestTimingTest {
 
     /** Only a digest that arrives before its block is a measurement. */
     @ParameterizedTest
-    @CsvSource({"0, 150", "30, 30"})
+    @CsvSource({"0, 130", "30, 30"})
     void aPeerAsksSoonerOnceBlocksHaveCloselyFollowedTheirDigests(int measurements, long patience) {
         PkiId announcer = others.get(0).pkiId();
         PkiId parent = others.get(1).pkiId();
