@@ -15,11 +15,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocks among peers of which some are so far behind that they would not keep them. */
+@Tag("slow")
 class LaggingPeersTest {
     private static final int PEERS = 20;
 

@@ -9,10 +9,12 @@ import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocks among peers that speak the extensions when messages are lost, peers crash and peers withhold. */
+@Tag("slow")
 class SpreadFaultsTest {
     private static boolean isOfBlocks(SignedGossipMessage message) {
         return message.type() == ContentCase.DATA_MSG || message.extension().isPresent();

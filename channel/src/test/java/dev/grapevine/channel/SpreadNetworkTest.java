@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocks among peers that speak the extensions, and among such and Fabric peers, when nothing fails. */
+@Tag("slow")
 class SpreadNetworkTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 7, 16, 50})

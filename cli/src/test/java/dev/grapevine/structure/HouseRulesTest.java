@@ -23,9 +23,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which module may use which, and what the protocol modules must not touch. */
+@Tag("slow")
 class HouseRulesTest {
     private static final List<String> BELOW_PEER = List.of(
             "proto",

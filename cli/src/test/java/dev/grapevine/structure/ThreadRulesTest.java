@@ -35,6 +35,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
  * of a node that calls a waiting method is listed here, with the reason why the caller is not such a thread. Code that is not listed has to
  * return a future, or run on {@code NodeResources.control()}.
  */
+@Tag("slow")
 class ThreadRulesTest {
     /** The methods that wait, by the type that declares them. */
     private static final Map<Class<?>, Pattern> WAITING = Map.ofEntries(

@@ -10,9 +10,11 @@ import dev.grapevine.proto.extension.Farewell;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Liars make others work with accusations and farewells, but cause no death. */
+@Tag("slow")
 class FalseAccusationTest {
     private final TestNetwork network = new TestNetwork(51);
     private List<TestPeer> peers;

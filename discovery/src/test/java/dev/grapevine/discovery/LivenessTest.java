@@ -8,11 +8,13 @@ import dev.grapevine.proto.Changed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failures among peers that probe each other. */
+@Tag("slow")
 class LivenessTest {
     private static final Duration NOTICED = Duration.ofSeconds(5);
 

@@ -7,9 +7,11 @@ import dev.grapevine.proto.Capability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole networks of discoveries in virtual time. */
+@Tag("slow")
 class MembershipSimulationTest {
     @Test
     void fiftyPeersSeeEachOtherWhileATenthOfAllMessagesIsLost() {

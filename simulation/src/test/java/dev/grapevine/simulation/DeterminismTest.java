@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Same seed, same run, to the byte: in any process, on any Java. */
+@Tag("slow")
 class DeterminismTest {
     private static final Path INSTALLED_JAVAS = Path.of("/usr/lib/jvm");
     private static final Path THIS_JAVA = Path.of(System.getProperty("java.home"));

@@ -19,12 +19,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The blocks of a real Fabric channel, five configurations among them, come from its ordering service to one peer, and by each
  * of Fabric's three ways alone, or by our tree, to all others. Identities, signatures and policies are the real ones.
  */
+@Tag("slow")
 class FabricChannelTest {
     private static final int LAST_BLOCK = 31;
 

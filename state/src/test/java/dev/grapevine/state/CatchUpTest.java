@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.RemoteStateRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a newcomer fetches a long chain from sources of every kind, in virtual time. */
+@Tag("slow")
 class CatchUpTest {
     private static final SignedGossipMessage NOTHING = SignedGossipMessage.unsigned(GossipMessage.getDefaultInstance());
 

@@ -3,11 +3,13 @@ package dev.grapevine.channel.spread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long the last of many peers waits for a block, where all that is sent can be lost. */
+@Tag("slow")
 class SpreadTailTest {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int PEERS = 300;

@@ -16,10 +16,12 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every recorded verdict of Fabric, asked again through the command. */
+@Tag("slow")
 class VerifyCommandTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 

@@ -15,10 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@Tag("slow")
 class TokenKeyTest {
     private static final ByteString PAYLOAD = ByteString.copyFromUtf8("an endorsement");
     private static final SignatureProvider PROVIDER = SignatureProvider.fastest();

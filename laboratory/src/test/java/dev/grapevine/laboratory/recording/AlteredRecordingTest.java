@@ -22,10 +22,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shows that the comparison can fail: it reports every line of a recording that was altered, and no other. */
+@Tag("slow")
 class AlteredRecordingTest {
     private static final Path ORIGINAL = RecordedNetwork.path("endorsement");
     private static final String PROPOSALS = "v3.1.5.jsonl";

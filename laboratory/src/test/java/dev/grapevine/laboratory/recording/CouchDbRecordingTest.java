@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.proto.RecordedNetwork;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Holds reads, rich queries, commit hashes and snapshots to those of a Go peer with CouchDB. */
+@Tag("slow")
 class CouchDbRecordingTest {
     private static final Path RECORDING = RecordedNetwork.path("json-queries");
 

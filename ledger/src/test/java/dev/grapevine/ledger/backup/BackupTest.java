@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a peer with one open channel, whose blocks and commit hashes a Go peer has recorded. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
+@Tag("slow")
 class BackupTest {
     private static final ChannelId CHANNEL = RecordedChain.CHANNEL;
     private static final ChannelId OTHER = new ChannelId("other");

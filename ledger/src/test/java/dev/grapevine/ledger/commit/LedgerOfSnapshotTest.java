@@ -34,12 +34,14 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger that was begun with a snapshot after block {@link RecordedChain#MIDDLE}. */
+@Tag("slow")
 class LedgerOfSnapshotTest {
     private static final List<Block> RECORDED = RecordedChain.blocks();
     private static final int FIRST = RecordedChain.MIDDLE + 1;

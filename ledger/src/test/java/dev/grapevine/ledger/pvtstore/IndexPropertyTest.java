@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whatever is written, purged, delivered late, rebuilt or broken off, a query over the stored indexes gives the pages and bookmarks of a full scan
  * over a model. {@code -Dindex.seeds=N} runs more seeds.
  */
+@Tag("slow")
 class IndexPropertyTest {
     private static final int STEPS = 60;
 

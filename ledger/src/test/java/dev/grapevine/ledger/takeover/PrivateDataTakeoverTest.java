@@ -56,10 +56,12 @@ import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
 import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A peer of Org1 imports the private data of the Go peer that it replaces. */
+@Tag("slow")
 class PrivateDataTakeoverTest {
     private static final String ORG1 = "Org1MSP";
     private static final String ORG2 = "Org2MSP";

@@ -6,10 +6,12 @@ import dev.grapevine.simulation.scenario.Scenario;
 import dev.grapevine.simulation.scenario.ScenarioException;
 import dev.grapevine.simulation.scenario.Scenarios;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A run does not depend on how many threads run it: not one frame, not one figure. */
+@Tag("slow")
 class LanesTest {
     private static final String EVERYTHING = """
         duration: 25s

@@ -30,7 +30,8 @@ class ScenariosTest {
 
     @Test
     void eachFileOfTheProjectHasAName() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("src/main/resources/dev/grapevine/simulation/scenario"))) {
+        try (Stream<Path> files =
+                Files.list(Path.of("../simulation/src/main/resources/dev/grapevine/simulation/scenario"))) {
             assertThat(files.map(file -> String.valueOf(file.getFileName())))
                     .containsExactlyInAnyOrderElementsOf(
                             Scenarios.NAMES.stream().map(name -> name + ".yaml").toList());
