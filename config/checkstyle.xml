@@ -1,7 +1,7 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- The bans that neither the compiler nor ArchUnit can see. Spotless checks formatting and unused imports, and Error Prone finds empty catch
-     blocks. All rules here are patterns, because Checkstyle's parser would cost half a minute. -->
+<!-- The bans that neither the compiler nor ArchUnit can see. Spotless checks formatting and unused imports.
+     All rules here are patterns, because Checkstyle's parser would cost half a minute. -->
 <module name="Checker">
   <property name="fileExtensions" value="java"/>
   <!-- One loop per node: the protocol modules hold no locks. -->
@@ -30,6 +30,11 @@
     <property name="id" value="illegalImport"/>
     <property name="format" value="^import (static )?(sun|java\.util\.logging)\."/>
     <property name="message" value="Use the JDK's public API, and SLF4J for logging."/>
+  </module>
+  <module name="RegexpMultiline">
+    <property name="id" value="noEmptyCatch"/>
+    <property name="format" value="\bcatch \([^)]*\) \{\s*\}"/>
+    <property name="message" value="Handle the exception, or say in a comment why it does not matter."/>
   </module>
   <module name="SuppressionSingleFilter">
     <property name="id" value="noSynchronized"/>
