@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
@@ -63,8 +64,8 @@ final class Intake {
         return end.isAfter(now.plus(limits.lifetime().multipliedBy(2)).plus(CLOCKS_DIFFER))
                 ? fault(
                         "late-end",
-                        "the entry expires too late, at " + end + "; the longest TTL is " + limits.lifetime()
-                                + ", and twice that for a tombstone")
+                        "the entry expires too late, at " + end + "; the longest TTL is "
+                                + GoDuration.text(limits.lifetime()) + ", and twice that for a tombstone")
                 : Optional.empty();
     }
 

@@ -4,6 +4,7 @@ import dev.grapevine.discovery.liveness.LivenessConfig;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.Check;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.GoDuration;
 import java.time.Duration;
 import java.util.List;
 
@@ -65,12 +66,13 @@ public record DiscoveryConfig(
         Check.positive("peer.gossip.msgExpirationFactor", msgExpirationFactor);
         Check.positive("peer.gossip.pullPeerNum", pullPeerNum);
         if (publishCertPeriod.isNegative()) {
-            throw new IllegalArgumentException(
-                    "peer.gossip.publishCertPeriod is " + publishCertPeriod + "; it must not be negative");
+            throw new IllegalArgumentException("peer.gossip.publishCertPeriod is " + GoDuration.text(publishCertPeriod)
+                    + "; it must not be negative");
         }
         if (aliveExpirationTimeout.compareTo(aliveTimeInterval) <= 0) {
-            throw new IllegalArgumentException("peer.gossip.aliveExpirationTimeout is " + aliveExpirationTimeout
-                    + "; it must be longer than peer.gossip.aliveTimeInterval (" + aliveTimeInterval
+            throw new IllegalArgumentException("peer.gossip.aliveExpirationTimeout is "
+                    + GoDuration.text(aliveExpirationTimeout)
+                    + "; it must be longer than peer.gossip.aliveTimeInterval (" + GoDuration.text(aliveTimeInterval)
                     + "), and five times that interval tolerates four lost heartbeats");
         }
     }

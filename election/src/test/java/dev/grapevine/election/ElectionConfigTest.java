@@ -36,6 +36,6 @@ class ElectionConfigTest {
         assertThatThrownBy(() -> new ElectionConfig(true, false, SECOND, Duration.ZERO, SECOND, SECOND))
                 .hasMessageContaining("peer.gossip.election.membershipSampleInterval");
         assertThatThrownBy(() -> new ElectionConfig(true, false, SECOND, SECOND, Duration.ZERO, SECOND))
-                .hasMessageContaining("peer.gossip.election.leaderAliveThreshold is PT0S");
+                .hasMessageContaining("peer.gossip.election.leaderAliveThreshold is 0s");
     }
 }

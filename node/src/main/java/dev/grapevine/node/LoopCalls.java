@@ -1,5 +1,6 @@
 package dev.grapevine.node;
 
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Map;
@@ -97,7 +98,8 @@ public final class LoopCalls {
                     ? cause
                     : new IllegalStateException("the node failed", e.getCause());
         } catch (TimeoutException e) {
-            throw new IllegalStateException("the node has stopped or is overloaded: no response within " + PATIENCE, e);
+            throw new IllegalStateException(
+                    "the node has stopped or is overloaded: no response within " + GoDuration.text(PATIENCE), e);
         }
     }
 

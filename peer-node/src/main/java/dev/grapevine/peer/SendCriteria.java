@@ -5,6 +5,7 @@ import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +36,8 @@ public record SendCriteria(
                     + " acknowledgements of at most " + maximumPeers + " peers");
         }
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("the acknowledgement timeout must be positive, but is " + timeout);
+            throw new IllegalArgumentException(
+                    "the acknowledgement timeout must be positive, but is " + GoDuration.text(timeout));
         }
     }
 

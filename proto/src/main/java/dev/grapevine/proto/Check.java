@@ -30,6 +30,7 @@ public final class Check {
 
     /** The exception to throw where a setting is wrong in another way. */
     public static IllegalArgumentException wrong(String key, Object value, String right) {
-        return new IllegalArgumentException(key + " is " + value + "; it must be " + right);
+        Object shown = value instanceof Duration duration ? GoDuration.text(duration) : value;
+        return new IllegalArgumentException(key + " is " + shown + "; it must be " + right);
     }
 }

@@ -23,6 +23,7 @@ public final class GoDuration {
             "h", 3_600_000_000_000L);
 
     private static final int LONGEST_TEXT = 100;
+    private static final BigDecimal SIXTY = BigDecimal.valueOf(60);
 
     private GoDuration() {}
 
@@ -44,5 +45,24 @@ public final class GoDuration {
         return whole && nanos.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0
                 ? Optional.of(Duration.ofNanos(nanos.longValue()))
                 : Optional.empty();
+    }
+
+    /** Writes a duration for a log line or a message, in the syntax of the settings and without parts that are zero. */
+    public static String text(Duration duration) {
+        BigDecimal seconds = BigDecimal.valueOf(duration.getSeconds()).add(BigDecimal.valueOf(duration.getNano(), 9));
+        String sign = duration.isNegative() ? "-" : "";
+        if (duration.isZero()) {
+            return "0s";
+        }
+        if (seconds.abs().compareTo(BigDecimal.ONE) < 0) {
+            return sign + part(seconds.abs().movePointRight(3), "ms");
+        }
+        BigDecimal[] minutes = seconds.abs().divideAndRemainder(SIXTY);
+        BigDecimal[] hours = minutes[0].divideAndRemainder(SIXTY);
+        return sign + part(hours[0], "h") + part(hours[1], "m") + part(minutes[1], "s");
+    }
+
+    private static String part(BigDecimal amount, String unit) {
+        return amount.signum() == 0 ? "" : amount.stripTrailingZeros().toPlainString() + unit;
     }
 }

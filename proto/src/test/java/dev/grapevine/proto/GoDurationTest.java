@@ -6,6 +6,7 @@ import java.time.Duration;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,5 +38,26 @@ class GoDurationTest {
     @Property
     void readsBackWhatItIsGivenInNanoseconds(@ForAll @LongRange(min = 0) long nanos) {
         assertThat(GoDuration.parse(nanos + "ns")).contains(Duration.ofNanos(nanos));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PT0S, 0s",
+        "PT3S, 3s",
+        "PT0.3S, 300ms",
+        "PT0.000000001S, 0.000001ms",
+        "PT90.5S, 1m30.5s",
+        "PT48H, 48h",
+        "PT1H10S, 1h10s"
+    })
+    void writesWhatItReads(Duration duration, String text) {
+        assertThat(GoDuration.text(duration)).isEqualTo(text);
+        assertThat(GoDuration.parse(text)).contains(duration);
+    }
+
+    @Test
+    void writesNegativeAndExtremeDurationsBecauseErrorMessagesQuoteThem() {
+        assertThat(GoDuration.text(Duration.ofMillis(-1500))).isEqualTo("-1.5s");
+        assertThat(GoDuration.text(Duration.ofSeconds(Long.MIN_VALUE))).isEqualTo("-2562047788015215h30m8s");
     }
 }

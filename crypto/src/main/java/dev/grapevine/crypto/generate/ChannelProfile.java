@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +43,7 @@ public record ChannelProfile(
         }
         if (batch.timeout().toMillis() <= 0) {
             throw new IllegalArgumentException(
-                    "batch timeout " + batch.timeout() + " must be at least one millisecond");
+                    "batch timeout " + GoDuration.text(batch.timeout()) + " must be at least one millisecond");
         }
         List<String> names = Stream.concat(application.stream(), orderers.stream())
                 .map(Organisation::name)

@@ -4,6 +4,7 @@ import dev.grapevine.data.DataPorts;
 import dev.grapevine.data.Scope;
 import dev.grapevine.data.lease.Lease.Terms;
 import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
@@ -129,7 +130,7 @@ public final class Leasing {
                         "impossible-lease",
                         "a lease needs a name of at most " + NAME_BYTES
                                 + " characters and a duration from one second to one hour, but got '" + name + "' and "
-                                + duration))
+                                + GoDuration.text(duration)))
                 : Optional.empty();
     }
 

@@ -5,6 +5,7 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.grapevine.data.DataPeers;
 import dev.grapevine.data.DataPorts;
 import dev.grapevine.data.DataStorage;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.extension.DataLease;
@@ -91,7 +92,7 @@ final class Voter {
             if (saved == null) {
                 log.error(
                         "Cannot read the saved lease votes, so this node does not vote; retrying in {}",
-                        BEFORE_READING_AGAIN,
+                        GoDuration.text(BEFORE_READING_AGAIN),
                         failure);
                 scheduler.schedule(BEFORE_READING_AGAIN, this::start);
                 return;

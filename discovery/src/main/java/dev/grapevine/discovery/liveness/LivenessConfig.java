@@ -1,6 +1,7 @@
 package dev.grapevine.discovery.liveness;
 
 import dev.grapevine.proto.Check;
+import dev.grapevine.proto.GoDuration;
 import java.time.Duration;
 
 /**
@@ -46,7 +47,7 @@ public record LivenessConfig(
             throw Check.wrong(
                     KEY + "probeTimeout",
                     probeTimeout,
-                    "shorter than probeInterval (" + probeInterval + "), preferably half of it");
+                    "shorter than probeInterval (" + GoDuration.text(probeInterval) + "), preferably half of it");
         }
         Check.atLeast(KEY + "indirectProbes", indirectProbes, 0);
         Check.atLeast(KEY + "suspicionMultiplier", suspicionMultiplier, SUSPICION_LEAST);

@@ -5,6 +5,7 @@ import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.Extensions;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.Verdict;
@@ -124,8 +125,8 @@ public final class Messages {
             Duration timeout,
             Consumer<Map<PkiId, Verdict<ByteString>>> done) {
         if (timeout.isNegative() || timeout.compareTo(MAX_TIMEOUT) > 0) {
-            throw new IllegalArgumentException(
-                    "the timeout of a request must be between zero and " + MAX_TIMEOUT + ", not " + timeout);
+            throw new IllegalArgumentException("the timeout of a request must be between zero and "
+                    + GoDuration.text(MAX_TIMEOUT) + ", not " + GoDuration.text(timeout));
         }
         if (questions.size() >= MAX_QUESTIONS) {
             throw new IllegalStateException(MAX_QUESTIONS + " requests are in flight; wait for one to complete");
@@ -138,7 +139,7 @@ public final class Messages {
             question.answers.put(
                     member,
                     reachable
-                            ? Verdict.rejected("no-answer", "did not respond within " + timeout)
+                            ? Verdict.rejected("no-answer", "did not respond within " + GoDuration.text(timeout))
                             : Verdict.rejected("no-member", "is no longer a member"));
             if (reachable) {
                 question.silent.add(member);

@@ -131,7 +131,7 @@ class MessagesTest {
         assertThat(answers.get(members.get(3).discovery().self().pkiId())
                         .rejection()
                         .detail())
-                .isEqualTo("did not respond within PT5S");
+                .isEqualTo("did not respond within 5s");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.grapevine.peer.orderer;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
@@ -45,13 +46,13 @@ final class GrpcOrdererStream implements OrdererStream {
         this.listener = listener;
         this.deadline = new Alarm(loop);
         this.patience = patience;
-        this.life =
-                new SignsOfLife(channel, loop, patience, () -> end(endpoint + " did not respond within " + patience));
+        this.life = new SignsOfLife(
+                channel, loop, patience, () -> end(endpoint + " did not respond within " + GoDuration.text(patience)));
         this.call = channel.newCall(DELIVER, CallOptions.DEFAULT.withStreamTracerFactory(life));
     }
 
     void start(Envelope seek) {
-        deadline.set(patience, () -> end(endpoint + " could not be reached within " + patience));
+        deadline.set(patience, () -> end(endpoint + " could not be reached within " + GoDuration.text(patience)));
         watchConnection();
         call.start(new Callbacks(), new Metadata());
         call.request(1);

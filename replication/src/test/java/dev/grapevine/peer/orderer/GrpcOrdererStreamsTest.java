@@ -106,7 +106,7 @@ class GrpcOrdererStreamsTest {
                     new OrdererEndpoint("127.0.0.1:" + silent.getLocalPort(), List.of(authority.pem()));
             open(OrdererTls.oneWay(), endpoint, Duration.ofMillis(300));
 
-            assertThat(events.take()).asString().contains("could not be reached within PT0.3S");
+            assertThat(events.take()).asString().contains("could not be reached within 300ms");
         }
     }
 
@@ -131,7 +131,7 @@ class GrpcOrdererStreamsTest {
 
             server.stop();
 
-            assertThat(events.take()).asString().contains("did not respond within PT1S");
+            assertThat(events.take()).asString().contains("did not respond within 1s");
         }
     }
 

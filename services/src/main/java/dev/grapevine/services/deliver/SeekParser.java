@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.Rejection;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -71,7 +72,8 @@ record SeekParser(
         Duration window = limits.timeWindow();
         if (apart < 0 || apart > window.toSeconds()) {
             throw new RefusedSeek(
-                    Status.BAD_REQUEST, "the timestamp is more than " + window + " apart from this server's clock");
+                    Status.BAD_REQUEST,
+                    "the timestamp is more than " + GoDuration.text(window) + " apart from this server's clock");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.simulation.bench;
 
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.simulation.Distribution;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,7 +53,8 @@ final class PeerFailure {
         while (Arrays.stream(noticed).anyMatch(time -> time == 0)) {
             double now = (System.nanoTime() - start) / NANOS_PER_SECOND;
             if (now > PATIENCE.toSeconds()) {
-                throw new IllegalStateException("a failed peer is still considered alive after " + PATIENCE);
+                throw new IllegalStateException(
+                        "a failed peer is still considered alive after " + GoDuration.text(PATIENCE));
             }
             for (int index = 0; index < noticed.length; index++) {
                 if (noticed[index] == 0 && !survivors.get(index).believesAlive(lost.pkiId())) {

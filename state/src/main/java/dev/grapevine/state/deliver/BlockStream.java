@@ -3,6 +3,7 @@ package dev.grapevine.state.deliver;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
@@ -174,7 +175,7 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
                     LONGEST_HOLD,
                     () -> failed(Failure.trouble(
                             "configuration-not-applied",
-                            "a block's configuration was not applied in " + LONGEST_HOLD)));
+                            "a block's configuration was not applied in " + GoDuration.text(LONGEST_HOLD))));
         }
     }
 }

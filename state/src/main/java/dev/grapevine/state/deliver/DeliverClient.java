@@ -3,6 +3,7 @@ package dev.grapevine.state.deliver;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
 import dev.grapevine.proto.time.Scheduler;
@@ -293,7 +294,7 @@ public final class DeliverClient {
                     "Deliver stream failed again: failures={} reason={} retryIn={}",
                     backoff.failures(),
                     failure.why(),
-                    wait);
+                    GoDuration.text(wait));
         }
         next.set(wait, this::connect);
         if (isRefusal && nodes.maintenance()) {

@@ -1,6 +1,7 @@
 package dev.grapevine.state.deliver;
 
 import dev.grapevine.proto.Check;
+import dev.grapevine.proto.GoDuration;
 import java.time.Duration;
 import java.util.List;
 
@@ -44,7 +45,7 @@ public record DeliverConfig(
             throw Check.wrong(
                     "peer.deliveryclient.reConnectBackoffThreshold",
                     reconnectBackoffThreshold,
-                    "at least minimalReconnectInterval (" + minimalReconnectInterval + ")");
+                    "at least minimalReconnectInterval (" + GoDuration.text(minimalReconnectInterval) + ")");
         }
         addressOverrides = List.copyOf(addressOverrides);
     }

@@ -24,8 +24,8 @@ class DeliverConfigTest {
     @Test
     void namesTheKeyThatIsWrong() {
         assertThatThrownBy(() -> Changed.with(defaults, "reconnectTotalTimeThreshold", Duration.ZERO))
-                .hasMessageContaining("peer.deliveryclient.reconnectTotalTimeThreshold is PT0S");
+                .hasMessageContaining("peer.deliveryclient.reconnectTotalTimeThreshold is 0s");
         assertThatThrownBy(() -> Changed.with(defaults, "reconnectBackoffThreshold", Duration.ofMillis(1)))
-                .hasMessageContaining("peer.deliveryclient.reConnectBackoffThreshold is PT0.001S");
+                .hasMessageContaining("peer.deliveryclient.reConnectBackoffThreshold is 1ms");
     }
 }
