@@ -8,9 +8,12 @@ import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.ledger.update.Updates;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
 
@@ -25,31 +28,45 @@ public final class CollectionHistory {
      */
     public record Change(ByteString chaincode, ByteString definition) {}
 
-    /** The changes of a block: one entry for each chaincode that it defines and that has collections. */
+    /** The changes of a block: one entry for each chaincode with collections that the block defines, instantiates or upgrades. */
     public static List<Change> changes(WorldState before, Updates updates) {
-        List<Change> changes = new ArrayList<>();
+        Set<ByteString> defined = new LinkedHashSet<>();
         for (ByteString key : updates.of(DefinitionKeys.SPACE).keySet()) {
-            DefinitionKeys.nameInSequence(key).ifPresent(chaincode -> {
-                ByteString definition = collections(chaincode, before, updates);
-                if (!definition.isEmpty() && !chaincode.toStringUtf8().contains("/")) {
-                    changes.add(new Change(chaincode, definition));
-                }
-            });
+            DefinitionKeys.nameInSequence(key)
+                    .filter(chaincode -> !chaincode.toStringUtf8().contains("/"))
+                    .ifPresent(defined::add);
+        }
+        updates.of(DefinitionKeys.LEGACY_SPACE).forEach((key, entry) -> {
+            if (!entry.isDeletion()) {
+                defined.add(DefinitionKeys.nameInLegacyKey(key));
+            }
+        });
+        List<Change> changes = new ArrayList<>();
+        for (ByteString chaincode : defined) {
+            CollectionConfigPackage collections = collections(chaincode, before, updates);
+            if (collections.getConfigCount() > 0) {
+                changes.add(new Change(chaincode, collections.toByteString()));
+            }
         }
         return changes;
     }
 
-    private static ByteString collections(ByteString chaincode, WorldState before, Updates updates) {
-        ByteString key = DefinitionKeys.field(chaincode, DefinitionKeys.Field.COLLECTIONS);
-        StateEntry changed = updates.get(DefinitionKeys.SPACE, key);
-        StateEntry entry = changed == null ? before.get(DefinitionKeys.SPACE, key) : changed;
-        if (entry == null) {
-            return ByteString.EMPTY;
-        }
+    /** The collections after the block. A definition of the lifecycle hides one of lscc. */
+    private static CollectionConfigPackage collections(ByteString chaincode, WorldState before, Updates updates) {
+        BiFunction<Space, ByteString, ByteString> after = (space, key) -> {
+            StateEntry changed = updates.get(space, key);
+            StateEntry entry = changed == null ? before.get(space, key) : changed;
+            return entry == null ? ByteString.EMPTY : entry.value();
+        };
+        boolean legacy = after.apply(DefinitionKeys.SPACE, DefinitionKeys.metadata(chaincode))
+                .isEmpty();
+        ByteString field = DefinitionKeys.field(chaincode, DefinitionKeys.Field.COLLECTIONS);
         try {
             return CollectionConfigPackage.parseFrom(
-                            StateData.parseFrom(entry.value()).getBytes())
-                    .toByteString();
+                    legacy
+                            ? after.apply(DefinitionKeys.LEGACY_SPACE, DefinitionKeys.legacyCollections(chaincode))
+                            : StateData.parseFrom(after.apply(DefinitionKeys.SPACE, field))
+                                    .getBytes());
         } catch (InvalidProtocolBufferException e) {
             throw new UndecidableException("the collections of chaincode '" + chaincode.toStringUtf8()
                     + "' cannot be read: " + e.getMessage() + ". Go peers stop here as well");

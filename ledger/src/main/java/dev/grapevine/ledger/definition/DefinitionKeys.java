@@ -110,6 +110,20 @@ public final class DefinitionKeys {
                 : Optional.empty();
     }
 
+    /** The key under which lscc keeps a chaincode's collections. */
+    static ByteString legacyCollections(ByteString name) {
+        return name.concat(ByteString.copyFromUtf8("~collection"));
+    }
+
+    /** The chaincode that a key of lscc belongs to. */
+    static ByteString nameInLegacyKey(ByteString key) {
+        int end = 0;
+        while (end < key.size() && key.byteAt(end) != '~') {
+            end++;
+        }
+        return key.substring(0, end);
+    }
+
     public static ByteString packageMetadata(String approval) {
         return ByteString.copyFromUtf8(SOURCES + "metadata/" + approval);
     }

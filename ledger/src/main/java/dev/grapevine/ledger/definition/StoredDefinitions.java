@@ -33,7 +33,9 @@ record StoredDefinitions(WorldState state) {
     private static final MessageType ENDORSEMENT = MessageType.of(ChaincodeEndorsementInfo.getDescriptor());
     private static final MessageType VALIDATION = MessageType.of(ChaincodeValidationInfo.getDescriptor());
     private static final MessageType COLLECTIONS = MessageType.of(CollectionConfigPackage.getDescriptor());
-    private static final MessageType LEGACY_DATA = MessageType.of(ChaincodeData.getDescriptor());
+    /** The bindings declare the policies as messages, but a Go peer reads them as bytes. */
+    private static final MessageType LEGACY_DATA = MessageType.unparsed(ChaincodeData.getDescriptor());
+
     private static final MessageType SIGNATURE_POLICY = MessageType.of(SignaturePolicyEnvelope.getDescriptor());
 
     /** The definition of the lifecycle or, where that has none or an empty one, the legacy one. */
@@ -89,8 +91,7 @@ record StoredDefinitions(WorldState state) {
             return Optional.empty();
         }
         Fields data = read(LEGACY_DATA, stored.value(), chaincode);
-        StateEntry collections =
-                state.get(DefinitionKeys.LEGACY_SPACE, chaincode.concat(ByteString.copyFromUtf8("~collection")));
+        StateEntry collections = state.get(DefinitionKeys.LEGACY_SPACE, DefinitionKeys.legacyCollections(chaincode));
         return Optional.of(new Definition(
                 data.bytes(ChaincodeData.VERSION_FIELD_NUMBER).toStringUtf8(),
                 data.bytes(ChaincodeData.VSCC_FIELD_NUMBER),

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * message merges with the one before, a field of another wire type is unknown, and what is malformed anywhere inside refuses the
  * whole. The Java runtime agrees on all that Fabric's programs write, but not on everything that a client can send.
  *
- * <p>Values share memory with the bytes they were read from. Fields go by the numbers in the official bindings.
+ * <p>Values share memory with the bytes they were read from. Fields go by the numbers in the official bindings. An accessor
+ * throws {@link IllegalArgumentException} if the bindings give the field another type.
  */
 public final class Fields {
     /** Messages within messages, the outermost included, that Go reads. */
@@ -98,27 +99,32 @@ public final class Fields {
 
     /** Whether a field is there at all, whatever its value. */
     public boolean has(int number) {
+        type.declared(number);
         return values[number] != null;
     }
 
     /** The value of a field of bytes or text; empty if it is absent. */
     public ByteString bytes(int number) {
+        type.require(number, MessageType.Kind.BYTES);
         return values[number] instanceof ByteString value ? value : ByteString.EMPTY;
     }
 
     /** The value of a number, a boolean (0 is false) or an enumeration; 0 if it is absent. Those of 32 bits are to be cast. */
     public long number(int number) {
+        type.require(number, MessageType.Kind.NUMBER);
         return values[number] instanceof Long value ? value : 0;
     }
 
     /** An inner message, or null if it is absent; an empty one is not absent. */
     public @Nullable Fields message(int number) {
+        type.require(number, MessageType.Kind.MESSAGE);
         return (Fields) values[number];
     }
 
     /** The inner messages of a repeated field. */
     @SuppressWarnings("unchecked")
     public List<Fields> messages(int number) {
+        type.require(number, MessageType.Kind.REPEATED_MESSAGE);
         return values[number] == null ? List.of() : (List<Fields>) values[number];
     }
 
@@ -138,6 +144,7 @@ public final class Fields {
     /** The values of a repeated field of bytes or text. */
     @SuppressWarnings("unchecked")
     public List<ByteString> list(int number) {
+        type.require(number, MessageType.Kind.REPEATED_BYTES);
         return values[number] == null ? List.of() : (List<ByteString>) values[number];
     }
 

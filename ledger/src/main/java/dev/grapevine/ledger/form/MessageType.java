@@ -12,9 +12,24 @@ import org.jspecify.annotations.Nullable;
 
 /** The fields of one of Fabric's messages, taken from the official bindings in the form in which reading it is quick. */
 public final class MessageType {
+    private final String name;
     private final @Nullable Field[] byNumber;
 
-    private MessageType(int highestNumber) {
+    /** The types of fields. Each has one accessor in {@link Fields}. */
+    enum Kind {
+        NUMBER,
+        BYTES,
+        REPEATED_BYTES,
+        MESSAGE,
+        REPEATED_MESSAGE
+    }
+
+    private MessageType(Descriptor message) {
+        int highestNumber = message.getFields().stream()
+                .mapToInt(FieldDescriptor::getNumber)
+                .max()
+                .orElse(0);
+        name = message.getFullName();
         byNumber = new Field[highestNumber + 1];
     }
 
@@ -28,14 +43,23 @@ public final class MessageType {
         if (type != null) {
             return type;
         }
-        List<FieldDescriptor> fields = message.getFields();
-        MessageType made = new MessageType(
-                fields.stream().mapToInt(FieldDescriptor::getNumber).max().orElse(0));
+        MessageType made = new MessageType(message);
         known.put(message, made);
-        for (FieldDescriptor field : fields) {
+        for (FieldDescriptor field : message.getFields()) {
             made.byNumber[field.getNumber()] = field(field, known);
         }
         return made;
+    }
+
+    /** The type for a Go struct that declares the strings and inner messages of these bindings as plain bytes. */
+    public static MessageType unparsed(Descriptor message) {
+        MessageType type = of(message);
+        for (FieldDescriptor declared : message.getFields()) {
+            Field field = type.declared(declared.getNumber());
+            type.byNumber[declared.getNumber()] =
+                    new Field(field.wireType(), field.repeated(), false, null, field.alternatives());
+        }
+        return type;
     }
 
     private static Field field(FieldDescriptor field, Map<Descriptor, MessageType> known) {
@@ -68,6 +92,24 @@ public final class MessageType {
         return number < byNumber.length ? byNumber[number] : null;
     }
 
+    /** Returns a field that the code refers to. A number that the message lacks is a bug. */
+    Field declared(int number) {
+        Field field = field(number);
+        if (field == null) {
+            throw new IllegalArgumentException("field " + number + " of " + name + " does not exist");
+        }
+        return field;
+    }
+
+    /** Fails unless the field has this type, because a default value in its place would change validation codes silently. */
+    void require(int number, Kind expected) {
+        Kind actual = declared(number).kind();
+        if (actual != expected) {
+            throw new IllegalArgumentException(
+                    "field " + number + " of " + name + " has the type " + actual + ", not " + expected);
+        }
+    }
+
     /**
      * One field.
      *
@@ -80,5 +122,15 @@ public final class MessageType {
             boolean repeated,
             boolean text,
             @Nullable MessageType message,
-            List<Integer> alternatives) {}
+            List<Integer> alternatives) {
+        Kind kind() {
+            if (message != null) {
+                return repeated ? Kind.REPEATED_MESSAGE : Kind.MESSAGE;
+            }
+            if (wireType == FieldCursor.VARINT) {
+                return Kind.NUMBER;
+            }
+            return repeated ? Kind.REPEATED_BYTES : Kind.BYTES;
+        }
+    }
 }
