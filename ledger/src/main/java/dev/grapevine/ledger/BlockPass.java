@@ -10,6 +10,7 @@ import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StateStore;
@@ -19,7 +20,6 @@ import dev.grapevine.ledger.store.ValidatedBlock.Kind;
 import dev.grapevine.ledger.update.CommitHash;
 import dev.grapevine.ledger.update.CouchDbRules;
 import dev.grapevine.ledger.update.UpdateBuilder;
-import dev.grapevine.ledger.update.Updates;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,31 +77,35 @@ final class BlockPass {
      */
     ChannelRules decide(ExaminedTransaction transaction, ChannelRules rules) {
         TxValidationCode code = transaction.fault();
+        if (code == TxValidationCode.NOT_VALIDATED) {
+            throw new UndecidableException("the creator of transaction " + ids.size()
+                    + " has an Idemix identity, and this peer verifies only X.509 identities");
+        }
         if (transaction.configuration() == null) {
             rules.requireJudgeable();
             if (transaction.invocation() != null) {
                 code = judge(transaction, transaction.invocation());
             }
         }
-        return accept(transaction.id(), code, transaction.configuration(), transaction.invocation(), rules);
+        ByteString configuration = transaction.configuration();
+        ChannelRules next = configuration == null ? rules : rules.next(configuration, number);
+        accept(transaction.id(), code, configuration, transaction.invocation());
+        return next;
     }
 
     /** Takes over what has been decided of the next transaction before. */
     ChannelRules accept(ByteString entry, TxValidationCode code, ChannelRules rules) {
-        ParsedTransaction transaction = TransactionParser.parse(entry);
-        return accept(transaction.id(), code, transaction.configuration(), transaction.invocation(), rules);
+        boolean valid = code == TxValidationCode.VALID;
+        ParsedTransaction transaction = valid ? TransactionParser.parseValid(entry) : TransactionParser.parse(entry);
+        ByteString configuration = transaction.configuration();
+        accept(transaction.id(), code, configuration, transaction.invocation());
+        return valid && configuration != null ? rules.accept(configuration, number) : rules;
     }
 
-    private ChannelRules accept(
-            ByteString id,
-            TxValidationCode code,
-            @Nullable ByteString configuration,
-            @Nullable Invocation invocation,
-            ChannelRules rules) {
+    private void accept(
+            ByteString id, TxValidationCode code, @Nullable ByteString configuration, @Nullable Invocation invocation) {
         Height version = new Height(number, ids.size());
-        ChannelRules next = rules;
         if (code == TxValidationCode.VALID && configuration != null) {
-            next = rules.next(configuration, number);
             updates.addConfiguration(configuration, version);
         } else if (code == TxValidationCode.VALID && invocation != null) {
             apply(invocation, version);
@@ -110,7 +114,6 @@ final class BlockPass {
             privateSets.add(ids.size(), id, code, invocation);
         }
         note(id, code, invocation);
-        return next;
     }
 
     private TxValidationCode judge(ExaminedTransaction transaction, Invocation invocation) {
@@ -142,13 +145,17 @@ final class BlockPass {
     }
 
     /** The result of the block, once all its transactions have been decided. */
-    ValidatedBlock outcome(Block block, Definitions definitions, ByteString previousHash) {
+    ValidatedBlock outcome(Block block, Definitions definitions, ByteString previousHash, boolean trusted) {
         ByteString filter = codes.toByteString();
-        Updates hashed = database == StateDatabase.COUCHDB ? updates.updates().withCouchDbValues() : updates.updates();
+        // A snapshot of a ledger from before Fabric v1.4.2 has no commit hash, and a chain of hashes can begin only at
+        // block 1.
+        boolean hashed = number == 1 || !previousHash.isEmpty();
         return new ValidatedBlock(
                 block,
                 filter,
-                number == 0 ? ByteString.EMPTY : CommitHash.of(filter, hashed, previousHash),
+                hashed
+                        ? CommitHash.of(filter, updates.updates().asHashedWith(database), previousHash)
+                        : ByteString.EMPTY,
                 ids,
                 updates.updates(),
                 Expiries.due(number, store, updates.updates()),
@@ -156,6 +163,7 @@ final class BlockPass {
                 history,
                 CollectionHistory.changes(store, updates.updates()),
                 privateSets.list(definitions),
-                kinds);
+                kinds,
+                trusted);
     }
 }

@@ -24,6 +24,13 @@ public final class BlockValidator {
     private EndorsementPolicies policies;
 
     /**
+     * A block that has been decided but not yet written.
+     *
+     * @param next the rules for the blocks after it
+     */
+    public record Decision(ValidatedBlock outcome, ChannelRules next) {}
+
+    /**
      * @param database of the peers whose verdicts are to be reproduced
      * @param rules of the newest configuration that is in the store; of the genesis block if there is none yet
      */
@@ -52,6 +59,13 @@ public final class BlockValidator {
 
     /** Commits a block, and runs {@code validated} between its validation and its write. */
     public ValidatedBlock commit(ExaminedBlock block, Runnable validated) {
+        Decision decision = validate(block);
+        validated.run();
+        return commit(decision);
+    }
+
+    /** Decides the next block, and writes nothing. Fails as {@link #commit(ExaminedBlock)} does. */
+    public Decision validate(ExaminedBlock block) {
         BlockPass pass = begin(block.number());
         ChannelRules next = rules;
         if (block.number() == 0) {
@@ -64,10 +78,7 @@ public final class BlockValidator {
                 next = pass.decide(transaction, next);
             }
         }
-        ValidatedBlock outcome =
-                pass.outcome(block.block(), definitions, store.savepoint().commitHash());
-        validated.run();
-        return commit(outcome, next);
+        return new Decision(pass.outcome(block.block(), definitions, commitHash(), false), next);
     }
 
     /**
@@ -77,6 +88,18 @@ public final class BlockValidator {
      * @return empty, and nothing is written, if that does not lead to this commit hash
      */
     public Optional<ValidatedBlock> commit(Block block, ByteString codes, ByteString commitHash) {
+        return Optional.of(apply(block, codes, false))
+                .filter(decision -> decision.outcome().commitHash().equals(commitHash))
+                .map(this::commit);
+    }
+
+    /**
+     * Works out what follows from the next block if its transactions have these codes. It checks no signature, and writes nothing.
+     *
+     * @param codes a byte for each transaction
+     * @param trusted whether the codes are those of a replaced Go peer
+     */
+    public Decision apply(Block block, ByteString codes, boolean trusted) {
         BlockPass pass = begin(block.getHeader().getNumber());
         ChannelRules next = rules;
         if (block.getHeader().getNumber() == 0) {
@@ -87,9 +110,12 @@ public final class BlockValidator {
                 next = pass.accept(block.getData().getData(index), code, next);
             }
         }
-        ValidatedBlock outcome =
-                pass.outcome(block, definitions, store.savepoint().commitHash());
-        return outcome.commitHash().equals(commitHash) ? Optional.of(commit(outcome, next)) : Optional.empty();
+        return new Decision(pass.outcome(block, definitions, commitHash(), trusted), next);
+    }
+
+    /** The commit hash of the last committed block. */
+    public ByteString commitHash() {
+        return store.savepoint().commitHash();
     }
 
     private BlockPass begin(long number) {
@@ -100,10 +126,12 @@ public final class BlockValidator {
         return new BlockPass(number, store, database, new EndorsementCheck(store, definitions, policies));
     }
 
-    private ValidatedBlock commit(ValidatedBlock outcome, ChannelRules next) {
+    /** Writes everything that follows from a decision about the next block. */
+    public ValidatedBlock commit(Decision decision) {
+        ValidatedBlock outcome = decision.outcome();
         store.commit(outcome);
-        if (next != rules) {
-            enter(next);
+        if (decision.next() != rules) {
+            enter(decision.next());
         } else if (outcome.updates().spaces().keySet().stream().anyMatch(Definitions::areIn)) {
             definitions.forget();
         }

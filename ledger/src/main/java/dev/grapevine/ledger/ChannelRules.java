@@ -53,34 +53,47 @@ public final class ChannelRules {
      * @throws UndecidableException if that may not follow
      */
     ChannelRules next(ByteString envelope, long block) {
-        Verdict<ChannelConfig> next;
-        try {
-            next = config.next(ConfigEnvelope.parseFrom(envelope));
-        } catch (InvalidProtocolBufferException e) {
-            next = Verdict.rejected("malformed-config", "not a ConfigEnvelope: " + e.getMessage());
-        }
+        Verdict<ChannelConfig> next = parse(envelope).then(config::next);
         if (!next.isAccepted()) {
             throw new UndecidableException("the configuration in block " + Long.toUnsignedString(block)
-                    + " cannot follow the current one: " + next.rejection() + ". Go peers stop here as well");
+                    + " cannot follow the current one: " + next.rejection()
+                    + (config.application().idemix()
+                            ? ". This peer does not count the signatures of Idemix identities"
+                            : ". Go peers stop here as well"));
         }
         return new ChannelRules(next.value());
+    }
+
+    /** As {@link #next}, for a configuration that has been found valid before. Its authorisation is not checked again. */
+    ChannelRules accept(ByteString envelope, long block) {
+        Verdict<ChannelConfig> next = parse(envelope)
+                .then(parsed -> ChannelConfig.of(config.channel(), parsed.getConfig(), config.provider()));
+        if (!next.isAccepted()) {
+            throw new UndecidableException("the configuration in block " + Long.toUnsignedString(block)
+                    + " is not supported: " + next.rejection() + ". Join the channel from a later snapshot");
+        }
+        return new ChannelRules(next.value());
+    }
+
+    private static Verdict<ConfigEnvelope> parse(ByteString envelope) {
+        try {
+            return Verdict.accepted(ConfigEnvelope.parseFrom(envelope));
+        } catch (InvalidProtocolBufferException e) {
+            return Verdict.rejected("malformed-config", "not a ConfigEnvelope: " + e.getMessage());
+        }
     }
 
     /**
      * To be asked before any transaction but a configuration is judged.
      *
-     * @throws UndecidableException if the channel still has the rules of Fabric 1, or members that cannot be judged here
+     * @throws UndecidableException if the channel still has the rules of Fabric 1
      */
     void requireJudgeable() {
-        if (config.application().idemix()) {
-            throw new UndecidableException(
-                    "an organisation of the channel has an Idemix MSP, and this peer supports only X.509");
-        }
         if (!config.application().capabilities().hasValidationOf20()) {
             throw new UndecidableException("the channel's application capabilities are "
                     + config.application().capabilities().names()
-                    + ", and this peer validates only V2_0 and V2_5; join from a snapshot taken after the"
-                    + " channel enabled one of them");
+                    + ", and this peer validates only V2_0 and V2_5. Once the channel has enabled one of them, take"
+                    + " over a Go peer's directory, or join from a snapshot");
         }
     }
 
@@ -126,6 +139,9 @@ public final class ChannelRules {
         SignedData submission = parsed.submission();
         if (submission == null) {
             return parsed::headerFault;
+        }
+        if (parsed.channel().equals(channel) && signatures.isByIdemixIdentity(submission)) {
+            return () -> TxValidationCode.NOT_VALIDATED;
         }
         // Only a dishonest ordering service puts a transaction of another channel here. Go checks its creator against
         // that one.

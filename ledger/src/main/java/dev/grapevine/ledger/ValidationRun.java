@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.Block;
 
 /** Decides consecutive blocks in their order, while those behind them are examined on other threads. One thread at a time. */
@@ -47,8 +48,14 @@ public final class ValidationRun {
      * @throws dev.grapevine.ledger.form.UndecidableException if a transaction can be given no code
      */
     public ValidatedBlock decide() {
+        return decide(validator::validate);
+    }
+
+    /** As {@link #decide()}, with a function in place of {@link BlockValidator#validate}. */
+    public ValidatedBlock decide(Function<ExaminedBlock, BlockValidator.Decision> validation) {
         ChannelRules rules = validator.rules();
-        ValidatedBlock decided = validator.commit(waiting.remove().outcome().join());
+        ValidatedBlock decided =
+                validator.commit(validation.apply(waiting.remove().outcome().join()));
         if (validator.rules() != rules) {
             // Blocks that were examined meanwhile were examined under the old configuration.
             List<Block> again = waiting.stream().map(Examination::block).toList();

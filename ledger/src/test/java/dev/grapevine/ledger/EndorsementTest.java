@@ -24,16 +24,11 @@ import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.Height;
 import java.util.List;
-import org.hyperledger.fabric.protos.common.Capabilities;
-import org.hyperledger.fabric.protos.common.Capability;
-import org.hyperledger.fabric.protos.common.ConfigGroup;
-import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.common.SignaturePolicy;
 import org.hyperledger.fabric.protos.common.SignaturePolicy.NOutOf;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
-import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
 import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
@@ -235,58 +230,11 @@ class EndorsementTest {
     @Test
     void hasNoCodeUnderTheRulesOfFabric1() {
         channel.with("shop");
-        ByteString capabilities = Capabilities.newBuilder()
-                .putCapabilities("V1_4_2", Capability.getDefaultInstance())
-                .build()
-                .toByteString();
-        Envelope configuration = channel.configuration(group -> {
-            ConfigGroup.Builder changed = group.toBuilder();
-            ConfigGroup application = changed.getGroupsOrThrow("Application");
-            ConfigValue value = application.getValuesOrThrow("Capabilities");
-            return changed.putGroups(
-                            "Application",
-                            application.toBuilder()
-                                    .putValues(
-                                            "Capabilities",
-                                            value.toBuilder()
-                                                    .setValue(capabilities)
-                                                    .build())
-                                    .build())
-                    .build();
-        });
+        Envelope configuration = channel.applicationCapability("V1_4_2");
         assertThat(channel.codes(configuration)).containsExactly(TxValidationCode.VALID);
 
         assertThatThrownBy(() -> channel.commit(writing("shop").endorsedBy(List.of(PEER1, PEER2))))
                 .isInstanceOf(UndecidableException.class)
                 .hasMessageContaining("V1_4_2");
-    }
-
-    @Test
-    void hasNoCodeWhereSomeMembersAreAnonymous() {
-        ByteString idemix = MSPConfig.newBuilder().setType(1).build().toByteString();
-        Envelope configuration = channel.configuration(group -> {
-            ConfigGroup application = group.getGroupsOrThrow("Application");
-            ConfigGroup anonymous = ConfigGroup.newBuilder()
-                    .setModPolicy("Admins")
-                    .putValues(
-                            "MSP",
-                            ConfigValue.newBuilder()
-                                    .setValue(idemix)
-                                    .setModPolicy("Admins")
-                                    .build())
-                    .build();
-            return group.toBuilder()
-                    .putGroups(
-                            "Application",
-                            application.toBuilder()
-                                    .putGroups("Anonymous", anonymous)
-                                    .build())
-                    .build();
-        });
-        assertThat(channel.codes(configuration)).containsExactly(TxValidationCode.VALID);
-
-        assertThatThrownBy(() -> channel.commit(writing("shop").endorsedBy(List.of(PEER1, PEER2))))
-                .isInstanceOf(UndecidableException.class)
-                .hasMessageContaining("Idemix");
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.ChannelProfile;
@@ -23,6 +24,8 @@ import dev.grapevine.ledger.store.MemoryStateStore;
 import dev.grapevine.ledger.store.StateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Sha256;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,9 +35,15 @@ import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.hyperledger.fabric.protos.common.Capabilities;
+import org.hyperledger.fabric.protos.common.Capability;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
+import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.ledger.rwset.TxReadWriteSet;
+import org.hyperledger.fabric.protos.msp.IdemixMSPConfig;
+import org.hyperledger.fabric.protos.msp.MSPConfig;
+import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -62,6 +71,10 @@ public final class HandmadeChannel {
     public static final SigningIdentity CLIENT = identity(ORG1, ORG1.users().get(0));
     private static final SigningIdentity ORDERER =
             identity(ORDERERS, ORDERERS.nodes().get(0));
+
+    public static final String IDEMIX_MSP = "AnonymousMSP";
+    /** Claims to be of {@link #IDEMIX_MSP}. Neither its identity nor its signatures are well-formed, since nothing here reads them. */
+    public static final SigningIdentity IDEMIX_CLIENT = new IdemixClient();
 
     /** The policy of the chaincodes here unless a test says otherwise: a majority of the organisations. */
     public static final ApplicationPolicy MAJORITY = ApplicationPolicy.newBuilder()
@@ -149,6 +162,51 @@ public final class HandmadeChannel {
                 .transaction(ORDERER, List.of(ADMIN1, ADMIN2, identity(ORDERERS, ORDERERS.admin())));
     }
 
+    /** A configuration in which the application section requires only this capability. */
+    public Envelope applicationCapability(String name) {
+        Capabilities required = Capabilities.newBuilder()
+                .putCapabilities(name, Capability.getDefaultInstance())
+                .build();
+        return inApplication(application -> application.putValues("Capabilities", value(required)));
+    }
+
+    /** A configuration that adds an organisation with the MSP {@link #IDEMIX_MSP}. */
+    public Envelope idemixOrganisation() {
+        MSPConfig msp = MSPConfig.newBuilder()
+                .setType(1)
+                .setConfig(
+                        IdemixMSPConfig.newBuilder().setName(IDEMIX_MSP).build().toByteString())
+                .build();
+        ConfigGroup organisation = ConfigGroup.newBuilder()
+                .setModPolicy("Admins")
+                .putValues("MSP", value(msp))
+                .build();
+        return inApplication(application -> application.putGroups("Anonymous", organisation));
+    }
+
+    private Envelope inApplication(UnaryOperator<ConfigGroup.Builder> change) {
+        return configuration(group -> group.toBuilder()
+                .putGroups(
+                        "Application",
+                        change.apply(group.getGroupsOrThrow("Application").toBuilder())
+                                .build())
+                .build());
+    }
+
+    private static ConfigValue value(Message content) {
+        return ConfigValue.newBuilder()
+                .setValue(content.toByteString())
+                .setModPolicy("Admins")
+                .build();
+    }
+
+    /** A transaction of {@link #IDEMIX_CLIENT} that both X.509 organisations have endorsed. */
+    public Envelope byIdemixClient(String chaincode, ChaincodeChanges changes) {
+        ByteString unique = ByteString.copyFromUtf8("nonce " + nonce++);
+        return new TransactionDraft(NAME, chaincode, IDEMIX_CLIENT, unique, ChaincodeChanges.together(changes))
+                .endorsedBy(List.of(PEER1, PEER2));
+    }
+
     /** Validates the next block. */
     public ValidatedBlock commit(Envelope... transactions) {
         BlockData.Builder data = BlockData.newBuilder();
@@ -195,5 +253,31 @@ public final class HandmadeChannel {
 
     public StateStore store() {
         return store;
+    }
+
+    private static final class IdemixClient implements SigningIdentity {
+        @Override
+        public MspId mspId() {
+            return new MspId(IDEMIX_MSP);
+        }
+
+        @Override
+        public ByteString serialized() {
+            return SerializedIdentity.newBuilder()
+                    .setMspid(IDEMIX_MSP)
+                    .setIdBytes(ByteString.copyFromUtf8("a pseudonym"))
+                    .build()
+                    .toByteString();
+        }
+
+        @Override
+        public PkiId pkiId() {
+            return new PkiId(Sha256.of(serialized()));
+        }
+
+        @Override
+        public ByteString sign(ByteString payload) {
+            return Sha256.of(payload);
+        }
     }
 }

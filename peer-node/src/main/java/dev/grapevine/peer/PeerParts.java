@@ -134,7 +134,8 @@ final class PeerParts implements NodeParts {
                         options.settings().privateData().transientstoreMaxBlockRetention(),
                         options.settings().privateData().purgedKeyAuditLogging(),
                         options.settings().privateData().pullRetryThreshold()),
-                new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())));
+                new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())),
+                options.services().trustsGoPeer());
     }
 
     @Override

@@ -12,6 +12,8 @@ import dev.grapevine.data.Scope;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.query.QueryExecution;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
@@ -22,6 +24,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.services.ServedChannel;
 import io.grpc.ManagedChannel;
@@ -41,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens folders that earlier versions have written, of a node and of the development orderer. */
 @Tag("system")
@@ -145,6 +149,33 @@ class EarlierVersionsTest {
             assertThat(ledger.history("notes", "large", 10).join())
                     .map(change -> change.value().size())
                     .containsExactly(3000);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void havePrunedLedgersAndBackups(boolean fromBackup) throws Exception {
+        RecordedNetwork.unpack("releases/01b12758.zip", folder);
+        if (fromBackup) {
+            Path old = Files.move(folder.resolve("node/data"), folder.resolve("old"));
+            BackupDirectory backups = new BackupDirectory(old.resolve("backups"));
+            new Restore(backups, backups.read(1)).into(folder.resolve("node/data"), Progress.NONE);
+        }
+        PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
+        try (resources;
+                GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
+            peer.start().join();
+            ServedChannel channel = peer.parts().channels().open().find("third").orElseThrow();
+            ChannelLedger ledger = channel.readable();
+
+            assertThat(channel.chain().first()).isEqualTo(14);
+            assertThat(Hex.of(channel.chain().info().currentHash()))
+                    .isEqualTo("5602ddd8071280d0620e848464fcef1a53b9b0cbb971edba236a331c05f0f9e0");
+            assertThat(commitHash(peer, channel.id(), 17)).hasSize(64);
+            assertThat(ledger.getPrivate("notes", "prices", "a").join()).isPresent();
+            assertThat(ledger.history("notes", "a", 10).join())
+                    .map(change -> change.value().toStringUtf8())
+                    .containsExactly("{\"n\":2}", "{\"n\":1}");
         }
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.node.takeover.GoBlockFile;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.takeover.GoBlockFile;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.nio.file.Files;

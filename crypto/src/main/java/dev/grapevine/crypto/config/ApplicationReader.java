@@ -57,8 +57,10 @@ final class ApplicationReader {
                 .map(anchor -> new Endpoint(anchor.getHost(), anchor.getPort()))
                 .toList();
         MSPConfig msp = values.read("MSP", MSPConfig.parser());
-        return msp.getType() == IDEMIX
-                ? Optional.empty()
-                : Optional.of(new ApplicationSection.Organisation(name, msps.setUp(path, msp), anchors));
+        if (msp.getType() == IDEMIX) {
+            msps.addIdemix(name, path, msp);
+            return Optional.empty();
+        }
+        return Optional.of(new ApplicationSection.Organisation(name, msps.setUp(path, msp), anchors));
     }
 }

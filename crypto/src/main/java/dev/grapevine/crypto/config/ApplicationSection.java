@@ -12,8 +12,8 @@ import java.util.SortedMap;
  * The application section of a channel's configuration.
  *
  * @param organisations by their names in the configuration
- * @param idemix whether there are further organisations, whose members are anonymous (Idemix). They have no peers, and nobody here can judge
- *     their transactions
+ * @param idemix whether there are further organisations, whose members are anonymous (Idemix). They have no peers, and
+ *     {@link Msps#idemix} lists them
  * @param acls the policy that a resource ("qscc/GetChainInfo") demands instead of its default
  */
 public record ApplicationSection(

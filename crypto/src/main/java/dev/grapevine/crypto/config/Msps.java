@@ -11,9 +11,11 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.hyperledger.fabric.protos.msp.IdemixMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
@@ -23,6 +25,8 @@ public final class Msps {
     private final SignatureProvider provider;
     private final Map<MspId, Msp> byId = new TreeMap<>();
     private final Map<MspId, MSPConfig> configs = new TreeMap<>();
+
+    private final Map<String, MspId> idemix = new TreeMap<>();
 
     Msps(MspVersion version, SignatureProvider provider) {
         this.version = version;
@@ -38,6 +42,22 @@ public final class Msps {
                 "contradicting-msps",
                 path + " defines MSP " + msp.id() + " differently from another organisation");
         return byId.computeIfAbsent(msp.id(), first -> msp);
+    }
+
+    /** Notes an application organisation whose MSP is of the kind Idemix. Only its ID is read. */
+    void addIdemix(String organisation, String path, MSPConfig config) throws RefusedException {
+        try {
+            String id = IdemixMSPConfig.parseFrom(config.getConfig()).getName();
+            require(!id.isEmpty(), "malformed-msp", "the Idemix MSP of " + path + " has no name");
+            idemix.put(organisation, new MspId(id));
+        } catch (InvalidProtocolBufferException e) {
+            throw new RefusedException("malformed-msp", "the Idemix MSP of " + path + ": " + e.getMessage());
+        }
+    }
+
+    /** The IDs of the Idemix MSPs, by the names of their organisations. The other methods know only X.509 MSPs. */
+    public Map<String, MspId> idemix() {
+        return Collections.unmodifiableMap(idemix);
     }
 
     public Optional<Msp> msp(MspId id) {

@@ -12,6 +12,7 @@ import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.ConfigPolicy;
 import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.HashingAlgorithm;
+import org.hyperledger.fabric.protos.msp.IdemixMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.orderer.ConsensusType;
 import org.junit.jupiter.api.Test;
@@ -113,7 +114,14 @@ class ChannelConfigTest {
 
     @Test
     void leavesAnonymousOrganisationsOutAndSaysSo() {
-        ConfigValue idemix = value(MSPConfig.newBuilder().setType(1).build().toByteString());
+        ConfigValue idemix = value(MSPConfig.newBuilder()
+                .setType(1)
+                .setConfig(IdemixMSPConfig.newBuilder()
+                        .setName("AnonymousMSP")
+                        .build()
+                        .toByteString())
+                .build()
+                .toByteString());
 
         ApplicationSection application = read(root ->
                         in(root, "Application", group -> in(group, "Org2", org -> org.putValues("MSP", idemix))))

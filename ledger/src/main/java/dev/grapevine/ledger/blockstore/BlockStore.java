@@ -239,6 +239,13 @@ public final class BlockStore extends ChannelDatabase {
                 .map(ValidationResult::parse);
     }
 
+    /** Whether a rebuild or a rollback has asked for a block to be validated regardless of earlier results. */
+    public boolean isValidatedAnew(long number) {
+        return get(Table.NOTES, ChainKeys.JUDGED_ANEW_FROM)
+                .filter(anewFrom -> number >= Keys.number(anewFrom))
+                .isPresent();
+    }
+
     /** Number of the newest configuration block that is here or was pruned; 0 until there is one after the first block. */
     long lastConfig() {
         return get(Table.NOTES, ChainKeys.LAST_CONFIG).map(Keys::number).orElse(0L);

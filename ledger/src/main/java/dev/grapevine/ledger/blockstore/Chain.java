@@ -134,6 +134,11 @@ public final class Chain {
         return store.code(position);
     }
 
+    /** The blocks in the state whose validation codes were taken from a replaced Go peer; empty if there are none. */
+    public Optional<TrustedBlocks> trusted() {
+        return store.use(TrustedBlocks::read);
+    }
+
     /** Whether a transaction of this id was in a block before {@link #first}. */
     public boolean isBeforeFirst(String transactionId) {
         return store.isBeforeFirst(ByteString.copyFromUtf8(transactionId));

@@ -2,10 +2,14 @@ package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.rocks.StateNotes;
+import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
  * Appends blocks from the node's own disk to a ledger that is not open. Their hashes are checked, but not their signatures; their transactions
@@ -50,6 +54,28 @@ public final class ChainImport implements AutoCloseable {
         if (unsynced >= BYTES_BETWEEN_SYNCS) {
             store.sync();
             unsynced = 0;
+        }
+    }
+
+    /**
+     * The first block that {@link #addGoResult} is still needed for. It is below {@link #height} if blocks were stored without a result and have not been
+     * validated. The last validated block is included, because the Go peer's next commit hash continues its hash.
+     */
+    public long firstWithoutGoResult() {
+        long validated = store.use(StateNotes::savepoint).height();
+        return Math.min(height(), Math.max(new GoResults(store).height(), validated - 1));
+    }
+
+    /** Stores the codes and the commit hash in the metadata of a Go peer's block, unless the codes are incomplete. */
+    public void addGoResult(Block block) {
+        ClaimedVerdict claimed = ClaimedVerdict.of(block);
+        boolean complete = claimed.codes().size() == block.getData().getDataCount();
+        for (byte number : claimed.codes()) {
+            TxValidationCode code = TxValidationCode.forNumber(Byte.toUnsignedInt(number));
+            complete &= code != null && code != TxValidationCode.NOT_VALIDATED;
+        }
+        if (complete && claimed.commitHash().size() <= Sha256.LENGTH) {
+            new GoResults(store).put(block.getHeader(), new ValidationResult(claimed.codes(), claimed.commitHash()));
         }
     }
 

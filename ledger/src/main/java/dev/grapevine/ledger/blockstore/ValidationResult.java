@@ -13,18 +13,27 @@ import org.hyperledger.fabric.protos.common.Metadata;
  * Our own verdict about a block, kept beside it and put into its metadata when it is served.
  *
  * @param codes the validation code of each transaction, a byte each
- * @param commitHash empty for the genesis block
+ * @param commitHash empty for the genesis block, and after a snapshot without a commit hash
+ * @param trusted whether the codes were taken from a replaced Go peer
  */
-public record ValidationResult(ByteString codes, ByteString commitHash) {
+public record ValidationResult(ByteString codes, ByteString commitHash, boolean trusted) {
+    /** This bit shares the first byte of a row with the length of the hash. */
+    private static final int TRUSTED = 0x80;
+
+    /** A result that was not taken on trust. */
+    public ValidationResult(ByteString codes, ByteString commitHash) {
+        this(codes, commitHash, false);
+    }
+
     public byte[] toBytes() {
-        byte[] length = {(byte) commitHash.size()};
+        byte[] length = {(byte) (commitHash.size() | (trusted ? TRUSTED : 0))};
         return ByteString.copyFrom(length).concat(commitHash).concat(codes).toByteArray();
     }
 
     static ValidationResult parse(byte[] bytes) {
         ByteString all = ByteString.copyFrom(bytes);
-        int end = 1 + bytes[0];
-        return new ValidationResult(all.substring(end), all.substring(1, end));
+        int end = 1 + (bytes[0] & (TRUSTED - 1));
+        return new ValidationResult(all.substring(end), all.substring(1, end), (bytes[0] & TRUSTED) != 0);
     }
 
     /**

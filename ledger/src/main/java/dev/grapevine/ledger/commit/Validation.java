@@ -66,6 +66,7 @@ final class Validation implements BlockWriter {
     private final RocksStateStore state;
     private final ChannelIndexes indexes;
     private final RollbackRecovery recovery;
+    private final TakenOverBlocks takenOver;
     private final ClaimComparison claims;
     private final TransactionCounts counts;
     private final Consumer<List<ValidatedBlock>> listener;
@@ -97,6 +98,7 @@ final class Validation implements BlockWriter {
         this.privateTables = stores.privateTables();
         this.indexes = stores.indexes();
         this.listener = listener;
+        this.takenOver = new TakenOverBlocks(channel, chain, settings);
         // A pruned chain begins later too, but it has kept the validation codes of its first blocks.
         this.beganWithSnapshot = chain.base().height() > 0
                 && chain.get(Table.VERDICTS, Keys.number(0)).isEmpty();
@@ -217,7 +219,12 @@ final class Validation implements BlockWriter {
             chain.write(block);
             return;
         }
-        if (attempt(() -> validator.commit(examined(next), validated)) == null) {
+        Supplier<ValidatedBlock> commit = () -> {
+            BlockValidator.Decision decision = takenOver.decide(validator, block, () -> examined(next));
+            validated.run();
+            return validator.commit(decision);
+        };
+        if (attempt(commit) == null) {
             chain.write(block);
         }
     }
@@ -322,10 +329,10 @@ final class Validation implements BlockWriter {
         long next = state.savepoint().height() + backlog.size();
         Optional<ValidationResult> earlier = backlog.size() == 0 ? chain.earlierJudgement(next) : Optional.empty();
         if (earlier.isPresent()) {
-            Optional<ValidatedBlock> taken = validator.commit(
-                    chain.load(next), earlier.get().codes(), earlier.get().commitHash());
-            if (taken.isPresent()) {
-                return taken.get();
+            BlockValidator.Decision taken = validator.apply(
+                    chain.load(next), earlier.get().codes(), earlier.get().trusted());
+            if (taken.outcome().commitHash().equals(earlier.get().commitHash())) {
+                return validator.commit(taken);
             }
             LOG.warn(
                     "Stored validation codes do not match the commit hash, so validation restarts there:"
@@ -335,9 +342,16 @@ final class Validation implements BlockWriter {
             chain.write(
                     (open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM, Keys.number(next)));
         }
-        for (long number = next; backlog.hasRoom() && number < chain.height(); number++) {
+        for (long number = next;
+                backlog.hasRoom() && number < chain.height() && !takenOver.isTrusted(number, validator.rules());
+                number++) {
             backlog.add(chain.load(number));
         }
-        return backlog.decide();
+        if (backlog.size() > 0) {
+            return backlog.decide(examined -> takenOver.decide(validator, examined.block(), () -> examined));
+        }
+        Block block = chain.load(next);
+        return validator.commit(
+                takenOver.decide(validator, block, () -> validator.rules().examine(block)));
     }
 }

@@ -15,13 +15,26 @@ import org.jspecify.annotations.Nullable;
  * @param workers where they are checked: this is most of the work
  * @param privateData how private data is kept; null for not at all
  * @param queries counts only with CouchDB
+ * @param trustsGoPeer whether a replaced Go peer's validation codes are used for all of its blocks, and not only for those that this peer cannot
+ *     validate
  */
 public record ValidationSettings(
         StateDatabase database,
         SignatureProvider provider,
         Executor workers,
         @Nullable PrivateDataSettings privateData,
-        QuerySettings queries) {
+        QuerySettings queries,
+        boolean trustsGoPeer) {
+    /** For a ledger that validates a replaced Go peer's blocks again. */
+    public ValidationSettings(
+            StateDatabase database,
+            SignatureProvider provider,
+            Executor workers,
+            @Nullable PrivateDataSettings privateData,
+            QuerySettings queries) {
+        this(database, provider, workers, privateData, queries, false);
+    }
+
     /** With Fabric's defaults for queries. */
     public ValidationSettings(
             StateDatabase database,

@@ -2,8 +2,6 @@ package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.Msps;
-import dev.grapevine.crypto.msp.Identity;
-import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.form.Fields;
@@ -63,6 +61,13 @@ public final class Signatures {
         return member.isPresent() ? member.get().hasSigned(signed, batch) : () -> false;
     }
 
+    /** Whether a signature claims to be by a member of one of the channel's Idemix MSPs. */
+    public boolean isByIdemixIdentity(SignedData signed) {
+        return !msps.idemix().isEmpty()
+                && !signed.signature().isEmpty()
+                && signer(signed.identity()).filter(Signer::isIdemix).isPresent();
+    }
+
     /**
      * Adds signatures to a batch. The result lists those whose signatures are good, each once, in the order of the signatures. A bad signature does
      * not use its signer up: a good one may follow.
@@ -96,7 +101,7 @@ public final class Signatures {
         }
         // The signer must not hold on to the block that its certificate came in.
         ByteString copy = ByteString.copyFrom(serialized.toByteArray());
-        Optional<Signer> signer = deserialize(copy).map(Signer::new);
+        Optional<Signer> signer = deserialize(copy);
         if (remembered.putIfAbsent(digest, signer) == null) {
             makeRoomFor(digest);
         }
@@ -113,18 +118,23 @@ public final class Signatures {
         }
     }
 
-    private Optional<Identity> deserialize(ByteString serialized) {
+    private Optional<Signer> deserialize(ByteString serialized) {
         Fields identity = Fields.read(IDENTITY, serialized);
-        if (identity == null) {
+        ByteString organisation =
+                identity == null ? ByteString.EMPTY : identity.bytes(SerializedIdentity.MSPID_FIELD_NUMBER);
+        if (identity == null || organisation.isEmpty()) {
             return Optional.empty();
         }
-        ByteString organisation = identity.bytes(SerializedIdentity.MSPID_FIELD_NUMBER);
-        Optional<Msp> msp =
-                organisation.isEmpty() ? Optional.empty() : msps.msp(new MspId(organisation.toStringUtf8()));
-        return msp.flatMap(its -> its.deserialize(SerializedIdentity.newBuilder()
-                        .setMspidBytes(organisation)
-                        .setIdBytes(identity.bytes(SerializedIdentity.ID_BYTES_FIELD_NUMBER))
-                        .build())
-                .accepted());
+        MspId mspId = new MspId(organisation.toStringUtf8());
+        if (msps.idemix().containsValue(mspId)) {
+            return Optional.of(Signer.ofIdemix(mspId));
+        }
+        return msps.msp(mspId)
+                .flatMap(msp -> msp.deserialize(SerializedIdentity.newBuilder()
+                                .setMspidBytes(organisation)
+                                .setIdBytes(identity.bytes(SerializedIdentity.ID_BYTES_FIELD_NUMBER))
+                                .build())
+                        .accepted())
+                .map(Signer::new);
     }
 }

@@ -75,6 +75,21 @@ public record Invocation(
                         endorsements(endorsed));
     }
 
+    /** Reads the action of a transaction that is known to be valid, without its endorsements; null if its results are malformed. */
+    static @Nullable Invocation ofValid(Instant time, Fields action) {
+        ReadWriteSet changes = ReadWriteSet.read(action.bytes(ChaincodeAction.RESULTS_FIELD_NUMBER));
+        Fields answered = action.message(ChaincodeAction.CHAINCODE_ID_FIELD_NUMBER);
+        return changes == null
+                ? null
+                : new Invocation(
+                        TxValidationCode.VALID,
+                        answered == null ? ByteString.EMPTY : answered.bytes(ChaincodeID.NAME_FIELD_NUMBER),
+                        answered == null ? ByteString.EMPTY : answered.bytes(ChaincodeID.VERSION_FIELD_NUMBER),
+                        time,
+                        changes,
+                        List.of());
+    }
+
     private static TxValidationCode fault(
             @Nullable Fields invoked, @Nullable Fields answered, Fields action, ReadWriteSet changes) {
         if (invoked == null || answered == null) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param id under which the transaction is indexed: the claimed id, else the computed id, or empty if neither can be read
  * @param headerFault BAD_PAYLOAD, BAD_COMMON_HEADER, or VALID
  * @param channel the channel that the transaction names; possibly empty
- * @param submission what the creator has signed; null if the header is at fault
+ * @param submission what the creator has signed; null if the header is at fault, or if the transaction is known to be valid
  * @param envelopeFault what comes after the signature and before the id, or VALID
  * @param configuration the serialised common.ConfigEnvelope, if it is a configuration without a fault
  * @param invocation what a chaincode did, if it is a transaction of a chaincode without a fault of header or envelope

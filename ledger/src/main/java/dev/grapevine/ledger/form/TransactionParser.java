@@ -69,9 +69,46 @@ public final class TransactionParser {
         return headers(entry).map(Headers::time).orElse(Instant.EPOCH);
     }
 
+    /**
+     * Reads an entry that a peer has marked VALID. It checks nothing, because earlier releases of Fabric accepted forms that today's rules refuse.
+     *
+     * @throws UndecidableException if the entry's effects cannot be read
+     */
+    public static ParsedTransaction parseValid(ByteString entry) {
+        Optional<Fields> payload = payload(entry);
+        Headers headers = payload.map(found -> Headers.of(found.message(Payload.HEADER_FIELD_NUMBER)))
+                .orElseThrow(TransactionParser::unreadable);
+        ByteString configuration = headers.type() == HeaderType.CONFIG_VALUE
+                ? payload.orElseThrow().bytes(Payload.DATA_FIELD_NUMBER)
+                : null;
+        Invocation invocation = headers.type() == HeaderType.ENDORSER_TRANSACTION_VALUE
+                ? action(payload)
+                        .map(action -> Invocation.ofValid(headers.time(), action))
+                        .orElseThrow(TransactionParser::unreadable)
+                : null;
+        return new ParsedTransaction(
+                headers.id(),
+                TxValidationCode.VALID,
+                headers.forChannel(),
+                null,
+                TxValidationCode.VALID,
+                configuration,
+                invocation);
+    }
+
+    private static UndecidableException unreadable() {
+        return new UndecidableException(
+                "a transaction that is stored as VALID cannot be read. Join the channel from a later snapshot");
+    }
+
     /** The reads and writes of a transaction that is known to be valid. Unlike {@link #parse}, this computes no hash. */
     public static Optional<ReadWriteSet> changes(ByteString entry) {
-        return payload(entry)
+        return action(payload(entry))
+                .map(action -> ReadWriteSet.read(action.bytes(ChaincodeAction.RESULTS_FIELD_NUMBER)));
+    }
+
+    private static Optional<Fields> action(Optional<Fields> ofEnvelope) {
+        return ofEnvelope
                 .map(payload -> Fields.read(TRANSACTION, payload.bytes(Payload.DATA_FIELD_NUMBER)))
                 .flatMap(transaction -> transaction.messages(Transaction.ACTIONS_FIELD_NUMBER).stream()
                         .findFirst())
@@ -80,8 +117,7 @@ public final class TransactionParser {
                 .map(endorsed -> Fields.read(
                         RESPONSE, endorsed.bytes(ChaincodeEndorsedAction.PROPOSAL_RESPONSE_PAYLOAD_FIELD_NUMBER)))
                 .map(response ->
-                        Fields.read(Invocation.ACTION, response.bytes(ProposalResponsePayload.EXTENSION_FIELD_NUMBER)))
-                .map(action -> ReadWriteSet.read(action.bytes(ChaincodeAction.RESULTS_FIELD_NUMBER)));
+                        Fields.read(Invocation.ACTION, response.bytes(ProposalResponsePayload.EXTENSION_FIELD_NUMBER)));
     }
 
     private static Optional<Fields> payload(ByteString entry) {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  *
  * @param channel whose ledger it is of
  * @param last the last block that is worked in
- * @param commitHash of that block; empty for block 0
+ * @param commitHash of that block; empty for block 0, and if the ledger began before Fabric v1.4.2
  * @param hash stands for the whole snapshot: peers that agree about a ledger have equal ones
  * @param files SHA-256 of each of the other files, in hexadecimal
  */
@@ -56,7 +56,7 @@ public record SnapshotMetadata(
                 new ChannelId(channel),
                 new LastBlock(
                         number, members.hash("last_block_hash", false), members.hash("previous_block_hash", isGenesis)),
-                additional.hash("last_block_commit_hash", isGenesis),
+                additional.hash("last_block_commit_hash", true),
                 hash,
                 files);
     }

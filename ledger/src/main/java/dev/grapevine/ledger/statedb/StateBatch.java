@@ -2,6 +2,7 @@ package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.blockstore.TrustedBlocks;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -58,7 +59,10 @@ final class StateBatch {
         batch.put(
                 open.of(Table.VERDICTS),
                 Keys.number(number),
-                new ValidationResult(block.codes(), block.commitHash()).toBytes());
+                new ValidationResult(block.codes(), block.commitHash(), block.trusted()).toBytes());
+        if (block.trusted()) {
+            TrustedBlocks.add(open, batch, number);
+        }
         set(new Savepoint(number + 1, block.commitHash()));
     }
 
@@ -120,5 +124,6 @@ final class StateBatch {
             batch.delete(open.of(Table.NOTES), StateNotes.metadataUser(user));
         }
         batch.delete(open.of(Table.NOTES), StateNotes.SAVEPOINT);
+        TrustedBlocks.clear(open, batch);
     }
 }

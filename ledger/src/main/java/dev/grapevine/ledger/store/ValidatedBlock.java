@@ -17,7 +17,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  *
  * @param block as it came
  * @param codes the validation code of each transaction, a byte each
- * @param commitHash empty for the genesis block
+ * @param commitHash empty for the genesis block, and after a snapshot without a commit hash
  * @param transactionIds of all its transactions in their order, valid or not; some may be empty or repeat
  * @param updates what becomes of keys
  * @param expired hashed keys that the block removes because their time is over; they are not among the updates
@@ -26,6 +26,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * @param collections definitions of collections that came into force with it
  * @param privateSets the private data that its transactions wrote, but for repeated ones, in their order
  * @param kinds the number of its transactions of each kind
+ * @param trusted whether the codes were taken from a replaced Go peer
  */
 public record ValidatedBlock(
         Block block,
@@ -38,7 +39,36 @@ public record ValidatedBlock(
         List<HistoryEntry> history,
         List<CollectionHistory.Change> collections,
         List<HashedSet> privateSets,
-        Map<Kind, Integer> kinds) {
+        Map<Kind, Integer> kinds,
+        boolean trusted) {
+    /** A block that was not taken on trust. */
+    public ValidatedBlock(
+            Block block,
+            ByteString codes,
+            ByteString commitHash,
+            List<ByteString> transactionIds,
+            Updates updates,
+            List<Expiry> expired,
+            List<Expiry> expiries,
+            List<HistoryEntry> history,
+            List<CollectionHistory.Change> collections,
+            List<HashedSet> privateSets,
+            Map<Kind, Integer> kinds) {
+        this(
+                block,
+                codes,
+                commitHash,
+                transactionIds,
+                updates,
+                expired,
+                expiries,
+                history,
+                collections,
+                privateSets,
+                kinds,
+                false);
+    }
+
     public long number() {
         return block.getHeader().getNumber();
     }

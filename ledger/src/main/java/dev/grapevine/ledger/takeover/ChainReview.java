@@ -6,12 +6,17 @@ import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.definition.DefinitionKeys;
+import dev.grapevine.ledger.form.Fields;
+import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.KeyAccess;
+import dev.grapevine.ledger.form.MessageType;
+import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,16 +25,19 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;
+import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.hyperledger.fabric.protos.peer.ChaincodeData;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeEndorsementInfo;
@@ -41,11 +49,15 @@ import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
  * peer's validation codes and verifies no signature.
  */
 final class ChainReview {
+    private static final MessageType IDENTITY = MessageType.of(SerializedIdentity.getDescriptor());
     private static final Pattern DEFINITION_FIELD =
             Pattern.compile("namespaces/fields/([^/]+)/(ValidationInfo|EndorsementInfo)");
 
+    private static final String OLD_CAPABILITIES = "the application capabilities are older than V2_0";
+    private static final String UNSUPPORTED = "the configuration is not supported";
+
     private final ChannelId channel;
-    /** The first affected block of each feature that ends validation. */
+    /** The first affected block of each feature that Grapevine cannot validate. */
     private final Map<String, Long> encountered = new LinkedHashMap<>();
 
     private final Map<String, String> validationFeatures = new HashMap<>();
@@ -53,6 +65,7 @@ final class ChainReview {
     private final Set<String> ofLifecycle = new HashSet<>();
     private final Set<String> legacy = new TreeSet<>();
     private List<String> configurationFeatures = List.of();
+    private Set<MspId> idemix = Set.of();
     private long height;
     private ByteString lastHash = ByteString.EMPTY;
 
@@ -91,6 +104,9 @@ final class ChainReview {
             configure(configuration.get());
         } else {
             configurationFeatures.forEach(this::encounter);
+            if (!idemix.isEmpty()) {
+                entries.forEach(this::findIdemix);
+            }
             ByteString codes = codes(block);
             for (int i = 0; i < Math.min(entries.size(), codes.size()); i++) {
                 if (codes.byteAt(i) == TxValidationCode.VALID_VALUE) {
@@ -121,19 +137,34 @@ final class ChainReview {
         List<String> features = new ArrayList<>();
         if (config.isAccepted()) {
             ApplicationSection application = config.value().application();
-            if (application.idemix()) {
-                features.add("an organisation has an Idemix MSP");
-            }
+            idemix = Set.copyOf(config.value().msps().idemix().values());
             if (!application.capabilities().hasValidationOf20()) {
-                features.add("the application capabilities are older than V2_0");
+                features.add(OLD_CAPABILITIES);
             }
         } else {
-            features.add(
-                    "the configuration is not supported (" + config.rejection().detail() + ")");
+            features.add(UNSUPPORTED + " (" + config.rejection().detail() + ")");
             // The other features matter only once a transaction follows.
             features.forEach(this::encounter);
         }
         configurationFeatures = features;
+    }
+
+    private void findIdemix(ByteString entry) {
+        ParsedTransaction transaction = TransactionParser.parse(entry);
+        Invocation invocation = transaction.invocation();
+        Stream.concat(
+                        Stream.ofNullable(transaction.submission()),
+                        invocation == null ? Stream.empty() : invocation.endorsements().stream())
+                .map(signed -> Fields.read(IDENTITY, signed.identity()))
+                .filter(Objects::nonNull)
+                .map(identity ->
+                        identity.bytes(SerializedIdentity.MSPID_FIELD_NUMBER).toStringUtf8())
+                .flatMap(name -> idemix.stream().filter(mspId -> mspId.name().equals(name)))
+                .forEach(mspId -> encounter(useOf(mspId)));
+    }
+
+    private static String useOf(MspId idemix) {
+        return "transactions have Idemix identities of " + idemix;
     }
 
     private void apply(ByteString transaction) throws IOException {
@@ -159,9 +190,14 @@ final class ChainReview {
             String name = key.toStringUtf8();
             if (!name.endsWith("~collection") && !ofLifecycle.contains(name)) {
                 legacy.add(name);
-                validatedBy(name, ChaincodeData.parseFrom(value).getVscc());
+                validatedBy(name, legacyPlugin(value));
             }
         }
+    }
+
+    private static String legacyPlugin(ByteString definition) {
+        Fields data = Fields.read(MessageType.unparsed(ChaincodeData.getDescriptor()), definition);
+        return data == null ? "" : data.bytes(ChaincodeData.VSCC_FIELD_NUMBER).toStringUtf8();
     }
 
     private void define(String name, String field, ByteString info) throws IOException {
@@ -192,13 +228,37 @@ final class ChainReview {
 
     ChannelSurvey result(boolean paused, Optional<String> failure, Optional<String> damage) {
         configurationFeatures.forEach(this::encounter);
-        List<ChannelSurvey.Feature> unvalidated = encountered.entrySet().stream()
-                .map(first -> new ChannelSurvey.Feature(
-                        first.getKey(),
-                        first.getValue(),
-                        configurationFeatures.contains(first.getKey())
-                                || validationFeatures.containsValue(first.getKey())))
-                .toList();
-        return new ChannelSurvey(channel, paused, height, failure, damage, unvalidated, legacy, endorsementPlugins);
+        Set<String> inForce = new HashSet<>(configurationFeatures);
+        inForce.addAll(validationFeatures.values());
+        Set<MspId> unusedIdemix = new TreeSet<>();
+        for (MspId mspId : idemix) {
+            inForce.add(useOf(mspId));
+            if (!encountered.containsKey(useOf(mspId))) {
+                unusedIdemix.add(mspId);
+            }
+        }
+        List<ChannelSurvey.Feature> unvalidated = new ArrayList<>();
+        List<ChannelSurvey.Feature> trusted = new ArrayList<>();
+        encountered.forEach((description, first) -> {
+            if (description.startsWith(UNSUPPORTED)) {
+                unvalidated.add(new ChannelSurvey.Feature(description, first, inForce.contains(description)));
+            } else if (inForce.contains(description)) {
+                // The Go peer's codes cover the blocks that it has.
+                unvalidated.add(new ChannelSurvey.Feature(description, height, true));
+            } else {
+                trusted.add(new ChannelSurvey.Feature(description, first, false));
+            }
+        });
+        return new ChannelSurvey(
+                channel,
+                paused,
+                height,
+                failure,
+                damage,
+                unvalidated,
+                legacy,
+                endorsementPlugins,
+                trusted,
+                unusedIdemix);
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.takeover;
 
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,8 @@ import java.util.Set;
  * @param unvalidated the features that would end the channel's validation
  * @param legacyChaincodes the chaincodes that only {@code lscc} defines
  * @param endorsementPlugins the custom endorsement plugins in force, by chaincode
+ * @param trusted the features that only earlier blocks have, for which the Go peer's validation codes would be used
+ * @param unusedIdemix the channel's Idemix MSPs that no transaction has used so far
  */
 public record ChannelSurvey(
         ChannelId channel,
@@ -24,12 +27,36 @@ public record ChannelSurvey(
         Optional<String> damage,
         List<Feature> unvalidated,
         Set<String> legacyChaincodes,
-        Map<String, String> endorsementPlugins) {
+        Map<String, String> endorsementPlugins,
+        List<Feature> trusted,
+        Set<MspId> unusedIdemix) {
+    /** For a channel that Grapevine would validate from its first block on, and that has no Idemix MSP. */
+    public ChannelSurvey(
+            ChannelId channel,
+            boolean paused,
+            long height,
+            Optional<String> failure,
+            Optional<String> damage,
+            List<Feature> unvalidated,
+            Set<String> legacyChaincodes,
+            Map<String, String> endorsementPlugins) {
+        this(
+                channel,
+                paused,
+                height,
+                failure,
+                damage,
+                unvalidated,
+                legacyChaincodes,
+                endorsementPlugins,
+                List.of(),
+                Set.of());
+    }
 
     /**
      * A feature of a channel that Grapevine cannot validate.
      *
-     * @param description a clause such as "an organisation has an Idemix MSP"
+     * @param description a clause such as "the application capabilities are older than V2_0"
      * @param block the first block that is affected
      * @param inForce whether the channel still has the feature, so that no later snapshot avoids it
      */

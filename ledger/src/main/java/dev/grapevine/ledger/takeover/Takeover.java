@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the chains of a Go peer into the node's own ledgers. It goes on from the height that a ledger has, so it can be interrupted, and can run at
+ * Copies the chains of a Go peer, with its validation results, into the node's own ledgers. It goes on from the height that a ledger has, so it can be interrupted, and can run at
  * every start: also after the Go peer has had the folder again. Blocks the calling thread.
  *
  * @param folder the {@code peer.fileSystemPath} of both
@@ -137,7 +137,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
 
     private void copy(GoPeerFolder goPeer, ChannelId channel, long maxHeight) throws IOException {
         try (ChainImport chain = ledgers.importInto(channel);
-                BlockFiles blocks = goPeer.blocks(channel, chain.height())) {
+                BlockFiles blocks = goPeer.blocks(channel, chain.firstWithoutGoResult())) {
             long first = chain.height();
             long unreported = 0;
             while (chain.height() < maxHeight) {
@@ -145,10 +145,16 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
                 if (next.isEmpty()) {
                     break;
                 }
-                chain.append(next.get());
+                if (next.get().getHeader().getNumber() >= first) {
+                    chain.append(next.get());
+                }
+                chain.addGoResult(next.get());
                 unreported += next.get().getSerializedSize();
                 if (unreported >= BYTES_BETWEEN_REPORTS) {
-                    LOG.info("Copying the Go peer's blocks: channel={} height={}", channel, chain.height());
+                    LOG.info(
+                            "Copying the Go peer's blocks: channel={} height={}",
+                            channel,
+                            next.get().getHeader().getNumber() + 1);
                     unreported = 0;
                 }
             }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.BitSet;
 import java.util.Collections;
@@ -38,6 +39,16 @@ public final class Updates {
     /** Whether the block gives a key new metadata and leaves its value as earlier blocks have written it. */
     public boolean changesOnlyMetadata(Space space, ByteString key) {
         return !metadataOnly.isEmpty() && metadataOnly.contains(Map.entry(space, key));
+    }
+
+    /** Whether the block gives any key new metadata without a new value. */
+    public boolean changesOnlyMetadata() {
+        return !metadataOnly.isEmpty();
+    }
+
+    /** The updates that a Go peer with this database puts into its commit hash. */
+    public Updates asHashedWith(StateDatabase database) {
+        return database == StateDatabase.COUCHDB ? withCouchDbValues() : this;
     }
 
     /** Adds an entry whose value is the one that the key has so far. */

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param snapshots where snapshots of ledgers go, if not into the folder {@code snapshots} beside the ledgers
  *     ({@code ledger.snapshots.rootDir})
  * @param chaincode of chaincodes that run here
+ * @param trustsGoPeer whether a takeover uses the Go peer's validation codes for all blocks ({@code ledger.takeover.trustValidationCodes})
  */
 public record ServiceSettings(
         Duration authenticationTimeWindow,
@@ -34,7 +35,38 @@ public record ServiceSettings(
         ChaincodeSettings chaincode,
         CouchDbSettings couchDb,
         BackupSettings backups,
-        RetentionSettings retention) {
+        RetentionSettings retention,
+        boolean trustsGoPeer) {
+    /** For a peer that validates a replaced Go peer's blocks again. */
+    public ServiceSettings(
+            Duration authenticationTimeWindow,
+            int endorserConcurrency,
+            int deliverConcurrency,
+            GatewaySettings gateway,
+            boolean discoveryEnabled,
+            boolean orgMembersAllowedAccess,
+            StateDatabase stateDatabase,
+            Optional<Path> snapshots,
+            ChaincodeSettings chaincode,
+            CouchDbSettings couchDb,
+            BackupSettings backups,
+            RetentionSettings retention) {
+        this(
+                authenticationTimeWindow,
+                endorserConcurrency,
+                deliverConcurrency,
+                gateway,
+                discoveryEnabled,
+                orgMembersAllowedAccess,
+                stateDatabase,
+                snapshots,
+                chaincode,
+                couchDb,
+                backups,
+                retention,
+                false);
+    }
+
     /** For a peer that keeps all blocks and has the default settings for backups. */
     public ServiceSettings(
             Duration authenticationTimeWindow,
@@ -114,7 +146,8 @@ public record ServiceSettings(
                 chaincode,
                 couchDb,
                 backups,
-                retention);
+                retention,
+                trustsGoPeer);
     }
 
     /** The same for a peer that builds and launches chaincode in the given ways. */
@@ -131,7 +164,8 @@ public record ServiceSettings(
                 chaincode.withLaunch(launch),
                 couchDb,
                 backups,
-                retention);
+                retention,
+                trustsGoPeer);
     }
 
     /** The same for a peer that prunes old blocks. */
@@ -148,7 +182,8 @@ public record ServiceSettings(
                 chaincode,
                 couchDb,
                 backups,
-                kept);
+                kept,
+                trustsGoPeer);
     }
 
     static ServiceSettings read(Settings settings) {
@@ -164,7 +199,8 @@ public record ServiceSettings(
                 ChaincodeSettings.read(settings),
                 CouchDbSettings.read(settings),
                 BackupSettings.read(settings),
-                RetentionSettings.read(settings));
+                RetentionSettings.read(settings),
+                settings.flag("ledger.takeover.trustValidationCodes", false));
     }
 
     private static StateDatabase database(Settings settings) {

@@ -2,6 +2,7 @@ package dev.grapevine.cli.node.takeover;
 
 import dev.grapevine.ledger.takeover.ChannelSurvey;
 import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.proto.MspId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,19 @@ record ChannelCheck(ChannelSurvey survey, Path directory) {
                             ? "The channel still has this feature. Keep the Go peer for it, or remove the feature first."
                             : "Only earlier blocks have this feature. " + SNAPSHOT
                                     + ". After the replacement, unjoin the channel and join it from that snapshot."));
+        }
+        for (ChannelSurvey.Feature feature : survey.trusted()) {
+            findings.add(Finding.note(
+                    channel + " has earlier blocks that Grapevine cannot validate, from block " + feature.block()
+                            + " on: " + feature.description(),
+                    "",
+                    "The takeover uses the Go peer's validation codes for those blocks, and validates the others."));
+        }
+        for (MspId mspId : survey.unusedIdemix()) {
+            findings.add(Finding.note(
+                    channel + " has the Idemix MSP " + mspId + ", which no transaction has used",
+                    "",
+                    "Grapevine stops validating at the first transaction that depends on one of its identities."));
         }
         survey.endorsementPlugins()
                 .forEach((chaincode, plugin) -> findings.add(Finding.wrong(

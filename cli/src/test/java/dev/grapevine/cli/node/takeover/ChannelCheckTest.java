@@ -5,27 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.SnapshotWriter;
 import dev.grapevine.ledger.store.StoreView;
+import dev.grapevine.ledger.takeover.GoBlockFile;
 import dev.grapevine.ledger.takeover.GoPeerSurvey;
 import dev.grapevine.node.doctor.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import org.hyperledger.fabric.protos.common.Capabilities;
-import org.hyperledger.fabric.protos.common.Capability;
-import org.hyperledger.fabric.protos.common.ConfigGroup;
-import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.ledger.rwset.NsReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.TxReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
-import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.peer.ChaincodeData;
 import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeEndorsementInfo;
 import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeValidationInfo;
@@ -55,29 +51,13 @@ class ChannelCheckTest {
                         .toList();
     }
 
-    private void configure(UnaryOperator<ConfigGroup.Builder> change) throws IOException {
-        Envelope transaction = channel.configuration(group -> group.toBuilder()
-                .putGroups(
-                        "Application",
-                        change.apply(group.getGroupsOrThrow("Application").toBuilder())
-                                .build())
-                .build());
+    private void configure(Envelope transaction) throws IOException {
         channel.commit(transaction);
         chain.append(List.of(transaction));
     }
 
-    private static ConfigValue value(Message content) {
-        return ConfigValue.newBuilder()
-                .setValue(content.toByteString())
-                .setModPolicy("Admins")
-                .build();
-    }
-
     private void require(String capability) throws IOException {
-        Capabilities one = Capabilities.newBuilder()
-                .putCapabilities(capability, Capability.getDefaultInstance())
-                .build();
-        configure(application -> application.putValues("Capabilities", value(one)));
+        configure(channel.applicationCapability(capability));
     }
 
     private void write(String namespace, ByteString key, Message value) throws IOException {
@@ -104,16 +84,18 @@ class ChannelCheckTest {
     }
 
     @Test
-    void anIdemixOrganisationIsAnObstacleBeforeItsFirstTransaction() throws IOException {
-        configure(application -> application.putGroups(
-                "Anonymous",
-                ConfigGroup.newBuilder()
-                        .setModPolicy("Admins")
-                        .putValues(
-                                "MSP", value(MSPConfig.newBuilder().setType(1).build()))
-                        .build()));
+    void anIdemixOrganisationIsAnObstacleOnceItsIdentitiesAreUsed() throws IOException {
+        configure(channel.idemixOrganisation());
+        assertThat(findings())
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("note").contains("Idemix MSP AnonymousMSP"),
+                        second -> assertThat(second).startsWith("ok"));
 
-        assertThat(findings()).singleElement().asString().contains("WRONG", "Idemix", "Keep the Go peer");
+        chain.append(List.of(channel.byIdemixClient("shop", ChaincodeChanges.of("shop"))));
+        assertThat(findings())
+                .singleElement()
+                .asString()
+                .contains("WRONG", "from block 3 on", "Idemix", "Keep the Go peer");
     }
 
     @Test
@@ -125,7 +107,12 @@ class ChannelCheckTest {
         require("V1_4_2");
         validateWith("vscc");
         require("V2_5");
-        assertThat(findings()).singleElement().asString().contains("from block 4 on", "V2_0", "Take a snapshot");
+        assertThat(findings())
+                .satisfiesExactly(
+                        first -> assertThat(first)
+                                .startsWith("note")
+                                .contains("from block 4 on", "V2_0", "Go peer's validation codes"),
+                        second -> assertThat(second).startsWith("ok"));
     }
 
     @Test

@@ -36,7 +36,7 @@ final class PeerStream implements StreamObserver<ChaincodeMessage> {
     public void onNext(ChaincodeMessage message) {
         String call = message.getChannelId() + " " + message.getTxid();
         switch (message.getType()) {
-            case TRANSACTION -> {
+            case INIT, TRANSACTION -> {
                 Simulation simulation = new Simulation(message, this::send);
                 running.put(call, simulation);
                 threads.execute(() -> {

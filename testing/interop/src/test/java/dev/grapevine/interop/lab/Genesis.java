@@ -42,6 +42,12 @@ public final class Genesis {
                 profile.substring(0, channel) + profile.substring(channel).replaceFirst("V2_0", "V3_0"));
     }
 
+    /** Makes a genesis block with another application capability. */
+    public static void applicationCapability(FabricNetwork network, String name) {
+        cryptogen(network, network.programs().script().resolveSibling("crypto-config.yaml"));
+        genesis(network, profile(network).replace("V2_5", name));
+    }
+
     private static String lines(List<String> addresses) {
         return addresses.stream().map(address -> "      - " + address + "\n").collect(Collectors.joining());
     }

@@ -10,7 +10,8 @@ import java.util.Map;
 final class ServedChaincodes {
     private static final Map<String, String> BUILDER = Map.of(
             "detect", "exit 0",
-            "build", "cp -R \"$1/.\" \"$3\"",
+            "build",
+                    "cp -R \"$1/.\" \"$3\" && { [ ! -f \"$1/src/connection.json\" ] || cp \"$1/src/connection.json\" \"$3\"; }",
             "release", """
                     mkdir -p "$2/chaincode/server" && cp "$1/connection.json" "$2/chaincode/server" || exit 1
                     [ ! -d "$1/META-INF" ] || cp -R "$1/META-INF/." "$2"\

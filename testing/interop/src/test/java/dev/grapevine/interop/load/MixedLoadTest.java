@@ -80,7 +80,7 @@ class MixedLoadTest {
             assertThat(channel.differences()).isEmpty();
             assertThat(channel.snapshot(network.folder().resolve("snapshot")))
                     .as("snapshot after %d blocks", channel.height())
-                    .isEqualTo(snapshot(network, channel.height()));
+                    .isEqualTo(snapshot(network, network.peer0(), channel.height()));
             Figures.note("mixed load: blocks and codes", channel.height() + " " + channel.codes());
             assertThat(channel.codes())
                     .containsKeys(
@@ -106,9 +106,8 @@ class MixedLoadTest {
                 : ConfigEdits.endorsement(change % 4 == 1 ? Rule.ANY : Rule.MAJORITY);
     }
 
-    /** The hash of the snapshot that a Go peer makes after its last block: it covers what commit hashes do not. */
-    private static String snapshot(FabricNetwork network, long height) {
-        LabPeer peer = network.peer0();
+    /** The hash of the snapshot that a peer makes after its last block: it covers what commit hashes do not. */
+    static String snapshot(FabricNetwork network, LabPeer peer, long height) {
         Command.Result requested = network.peerCommand(
                 peer,
                 "snapshot",
@@ -118,11 +117,11 @@ class MixedLoadTest {
                 "--tlsRootCertFile=" + peer.organisation().tlsAuthority());
         assertThat(requested.exit()).as(requested.errors()).isZero();
         Path file = network.folder()
-                .resolve("data/peer0.org1/snapshots/completed")
+                .resolve("data/" + peer.name() + "/snapshots/completed")
                 .resolve(FabricNetwork.CHANNEL)
                 .resolve(Long.toString(height - 1))
                 .resolve("_snapshot_additional_metadata.json");
-        Await.until(SOON, "the Go peer has made its snapshot", () -> Files.exists(file));
+        Await.until(SOON, peer + " has made its snapshot", () -> Files.exists(file));
         try {
             return Files.readString(file).replaceAll("(?s).*\"snapshot_hash\": \"([0-9a-f]+)\".*", "$1");
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-package dev.grapevine.cli.node.takeover;
+package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
@@ -14,6 +14,7 @@ import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.BlockMetadata;
 import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Metadata;
 
 /** Writes a chain as a Go peer stores it. */
 public final class GoBlockFile {
@@ -26,22 +27,36 @@ public final class GoBlockFile {
         write(first);
     }
 
-    /** Appends a block whose transactions are all marked as valid. */
+    /** Appends a block whose transactions are all marked as valid. It has no commit hash. */
     public void append(List<Envelope> transactions) throws IOException {
+        append(next(transactions), ByteString.copyFrom(new byte[transactions.size()]), ByteString.EMPTY);
+    }
+
+    /** Makes the next block as an orderer would, without appending it. */
+    public Block next(List<Envelope> transactions) {
         Block.Builder block = Block.newBuilder()
                 .setData(BlockData.newBuilder()
                         .addAllData(transactions.stream()
                                 .map(Envelope::toByteString)
-                                .toList()))
-                .setMetadata(BlockMetadata.newBuilder()
-                        .addMetadata(ByteString.EMPTY)
-                        .addMetadata(ByteString.EMPTY)
-                        .addMetadata(ByteString.copyFrom(new byte[transactions.size()])));
-        write(block.setHeader(BlockHeader.newBuilder()
+                                .toList()));
+        return block.setHeader(BlockHeader.newBuilder()
                         .setNumber(last.getNumber() + 1)
                         .setPreviousHash(BlockHash.ofHeader(last))
                         .setDataHash(BlockHash.ofData(block.build())))
-                .build());
+                .build();
+    }
+
+    /** Appends a block with validation results, and returns it as it is stored. An empty commit hash is left out. */
+    public Block append(Block block, ByteString codes, ByteString commitHash) throws IOException {
+        BlockMetadata.Builder metadata = BlockMetadata.newBuilder()
+                .addAllMetadata(List.of(ByteString.EMPTY, ByteString.EMPTY, codes, ByteString.EMPTY));
+        if (!commitHash.isEmpty()) {
+            metadata.addMetadata(
+                    Metadata.newBuilder().setValue(commitHash).build().toByteString());
+        }
+        Block stored = block.toBuilder().setMetadata(metadata).build();
+        write(stored);
+        return stored;
     }
 
     private void write(Block block) throws IOException {

@@ -1,0 +1,153 @@
+package dev.grapevine.ledger.commit;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.BlockValidator;
+import dev.grapevine.ledger.BlockValidator.Decision;
+import dev.grapevine.ledger.ChannelRules;
+import dev.grapevine.ledger.ExaminedBlock;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.GoResults;
+import dev.grapevine.ledger.blockstore.ValidationResult;
+import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.ledger.update.CommitHash;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Hex;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides the blocks that a replaced Go peer has validated before. The Go peer's codes stand in where this peer cannot validate, as in
+ * Fabric's own rebuild of its databases. Where both peers have a result and the results lead to different states, validation stops, because
+ * only the operator can tell which peer is right. For the thread that commits.
+ */
+final class TakenOverBlocks {
+    private static final Logger LOG = LoggerFactory.getLogger(TakenOverBlocks.class);
+    private static final String TO_TRUST = "ledger.takeover.trustValidationCodes";
+
+    private final ChannelId channel;
+    private final BlockStore chain;
+    private final GoResults results;
+    private final ValidationSettings settings;
+    /** Results are added only while the ledger is closed. */
+    private final long height;
+
+    private String loggedReason = "";
+
+    TakenOverBlocks(ChannelId channel, BlockStore chain, ValidationSettings settings) {
+        this.channel = channel;
+        this.chain = chain;
+        this.results = new GoResults(chain);
+        this.settings = settings;
+        this.height = results.height();
+    }
+
+    /** Whether a block's signatures need not be checked ahead of its turn, because it will be taken on trust. */
+    boolean isTrusted(long number, ChannelRules rules) {
+        return reasonToTrust(number, rules).isPresent();
+    }
+
+    private Optional<String> reasonToTrust(long number, ChannelRules rules) {
+        if (number == 0 || number >= height) {
+            return Optional.empty();
+        }
+        if (!rules.config().application().capabilities().hasValidationOf20()) {
+            return Optional.of("the application capabilities are older than V2_0");
+        }
+        return settings.trustsGoPeer() && !chain.isValidatedAnew(number)
+                ? Optional.of(TO_TRUST + " is true")
+                : Optional.empty();
+    }
+
+    /** Decides the next block of the chain, whether or not the Go peer had it. */
+    Decision decide(BlockValidator validator, Block block, Supplier<ExaminedBlock> examined) {
+        long number = block.getHeader().getNumber();
+        Optional<ValidationResult> stored =
+                number == 0 || number >= height ? Optional.empty() : results.of(block.getHeader());
+        if (stored.isEmpty()) {
+            return validator.validate(examined.get());
+        }
+        ValidationResult go = stored.get();
+        Optional<String> reason = reasonToTrust(number, validator.rules());
+        if (reason.isPresent()) {
+            return trust(validator, block, go, reason.get());
+        }
+        Decision own;
+        try {
+            own = validator.validate(examined.get());
+        } catch (UndecidableException e) {
+            return trust(validator, block, go, String.valueOf(e.getMessage()));
+        }
+        if (chain.isValidatedAnew(number)) {
+            return own;
+        }
+        if (own.outcome().codes().equals(go.codes())) {
+            requireSameWrites(validator, own.outcome(), go);
+            return own;
+        }
+        requireSameValidity(own.outcome().codes(), go.codes());
+        // The state is the same either way, but the commit hash covers the codes.
+        return trust(validator, block, go, "the Go peer found a transaction invalid for another reason");
+    }
+
+    private Decision trust(BlockValidator validator, Block block, ValidationResult go, String reason) {
+        Decision trusted = validator.apply(block, go.codes(), true);
+        requireSameWrites(validator, trusted.outcome(), go);
+        if (!reason.equals(loggedReason)) {
+            loggedReason = reason;
+            LOG.info(
+                    "Using the Go peer's validation codes: channel={} block={} reason={}",
+                    channel,
+                    block.getHeader().getNumber(),
+                    reason);
+        }
+        return trusted;
+    }
+
+    private static void requireSameValidity(ByteString own, ByteString go) {
+        for (int index = 0; index < own.size(); index++) {
+            TxValidationCode computed = code(own, index);
+            TxValidationCode stored = code(go, index);
+            if ((computed == TxValidationCode.VALID) != (stored == TxValidationCode.VALID)) {
+                throw new UndecidableException("transaction " + index + " is " + computed
+                        + ", but the replaced Go peer has stored " + stored + ". Please report this. To go on with"
+                        + " the Go peer's codes, set " + TO_TRUST + " to true and restart the peer. To go on with"
+                        + " this peer's codes, run 'grapevine ledger rebuild'");
+            }
+        }
+    }
+
+    private static TxValidationCode code(ByteString codes, int index) {
+        return TxValidationCode.forNumber(Byte.toUnsignedInt(codes.byteAt(index)));
+    }
+
+    /** Checks the Go peer's commit hash. It continues the Go peer's previous hash, so that a difference is found in its own block only. */
+    private void requireSameWrites(BlockValidator validator, ValidatedBlock own, ValidationResult go) {
+        if (go.commitHash().isEmpty() || go.commitHash().equals(own.commitHash())) {
+            return;
+        }
+        // With CouchDB, the hash of a change of metadata alone depends on the Go peer's cache.
+        if (settings.database() == StateDatabase.COUCHDB && own.updates().changesOnlyMetadata()) {
+            return;
+        }
+        ByteString previous = results.before(own.block().getHeader())
+                .map(ValidationResult::commitHash)
+                .orElseGet(validator::commitHash);
+        // A peer from before v1.4.2 computes no hashes, but stores those that come with the blocks of newer peers.
+        if (previous.isEmpty() && own.number() > 1) {
+            return;
+        }
+        ByteString computed = CommitHash.of(own.codes(), own.updates().asHashedWith(settings.database()), previous);
+        if (!computed.equals(go.commitHash())) {
+            throw new UndecidableException("its writes lead to the commit hash " + Hex.of(computed)
+                    + ", but the replaced Go peer has stored " + Hex.of(go.commitHash()) + ". Either"
+                    + " ledger.state.stateDatabase differs from the Go peer's, or the Go peer's block files are"
+                    + " damaged. Otherwise, please report this and join the channel from a later snapshot");
+        }
+    }
+}
