@@ -19,4 +19,11 @@ interface Cryptoki {
 
     /** Closes a session, and ignores a failure. */
     void closeSession(long session);
+
+    /**
+     * Finalises the library, so that the next session initialises it again. Many libraries find a token that has been away only after that.
+     *
+     * @return whether that was done, which closes all sessions
+     */
+    boolean reset();
 }

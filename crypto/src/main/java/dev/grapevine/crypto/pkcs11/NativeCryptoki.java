@@ -59,6 +59,7 @@ final class NativeCryptoki implements Cryptoki {
     /** The functions, with their positions in {@code CK_FUNCTION_LIST}. */
     enum Entry {
         C_Initialize(0),
+        C_Finalize(1),
         C_GetSlotList(4),
         C_GetTokenInfo(6),
         C_OpenSession(12),
@@ -80,6 +81,9 @@ final class NativeCryptoki implements Cryptoki {
     private final String path;
     /** JNA unloads a library that nothing refers to. */
     private volatile @Nullable Loaded loaded;
+
+    /** Whether this class has initialised the library, and not an embedding application that uses it too. */
+    private boolean owned;
 
     private record Loaded(NativeLibrary library, Pointer functions) {}
 
@@ -131,13 +135,28 @@ final class NativeCryptoki implements Cryptoki {
     /** The slot is looked up for every session, because a token that has been away may return in another slot. */
     @Override
     public long openSession(String label) {
-        long initialised = call(Entry.C_Initialize, (Object) new long[] {0, 0, 0, 0, CKF_OS_LOCKING_OK, 0});
-        if (initialised != CKR_CRYPTOKI_ALREADY_INITIALIZED) {
-            check(Entry.C_Initialize.name(), initialised);
-        }
+        initialise();
         long[] session = new long[1];
         require(Entry.C_OpenSession, slotOf(label), CKF_RW_SERIAL_SESSION, null, null, session);
         return session[0];
+    }
+
+    /** Libraries need not be thread-safe until they are initialised. */
+    private synchronized void initialise() {
+        long result = call(Entry.C_Initialize, (Object) new long[] {0, 0, 0, 0, CKF_OS_LOCKING_OK, 0});
+        if (result != CKR_CRYPTOKI_ALREADY_INITIALIZED) {
+            check(Entry.C_Initialize.name(), result);
+            owned = true;
+        }
+    }
+
+    /** The result of the call is ignored: a library that has lost its HSM may report an error, and the next session shows its state. */
+    @Override
+    public synchronized boolean reset() {
+        if (owned) {
+            call(Entry.C_Finalize, (Object) null);
+        }
+        return owned;
     }
 
     private long slotOf(String label) {

@@ -50,7 +50,7 @@ public record Pkcs11Settings(
             throw new IllegalArgumentException(cause.getMessage(), cause);
         }
         TokenKey.Token token = TOKENS.computeIfAbsent(
-                List.of(library, label, pin), absent -> TokenKey.Token.of(new NativeCryptoki(library), label, pin));
+                List.of(library, label, pin), absent -> TokenKey.Token.of(SharedLibrary.at(library), label, pin));
         return TokenKey.open(token, idOf(curvePoint), curvePoint, provider, TokenKey.TIMEOUT);
     }
 

@@ -16,7 +16,8 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sessions with one token. Each call has a session to itself, and a call that fails is repeated in a new session. Safe from any thread. */
+/** The sessions with one token. Each call has a session to itself, and a call that fails is repeated in a new session. If
+ * new sessions do not help, the library is reset for the next call. Safe from any thread. */
 final class Sessions {
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
     private static final int ATTEMPTS = 3;
@@ -51,7 +52,11 @@ final class Sessions {
             try {
                 return sign(attempt == 1 && reused != null ? reused : open(), keyId, digest, finish);
             } catch (TokenException e) {
-                if (attempt == ATTEMPTS || pinRefused) {
+                if (pinRefused) {
+                    throw e;
+                }
+                if (attempt == ATTEMPTS) {
+                    library.reset();
                     throw e;
                 }
                 LOG.debug("Signing again in a new PKCS#11 session: reason={}", e.getMessage());

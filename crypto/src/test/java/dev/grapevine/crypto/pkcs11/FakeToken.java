@@ -87,4 +87,11 @@ final class FakeToken implements Cryptoki {
     public void closeSession(long session) {
         sessions.remove(session);
     }
+
+    @Override
+    public boolean reset() {
+        sessions.clear();
+        handles.set(0);
+        return true;
+    }
 }

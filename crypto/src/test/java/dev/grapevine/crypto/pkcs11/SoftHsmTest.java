@@ -2,13 +2,16 @@ package dev.grapevine.crypto.pkcs11;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.PayloadSigner;
+import dev.grapevine.proto.RemoteKey;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.interfaces.ECPublicKey;
@@ -21,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Signs through a real PKCS#11 library. */
@@ -94,6 +98,28 @@ class SoftHsmTest {
                 .withMessageContaining(words)
                 .withMessageNotContaining(SoftHsm.PIN)
                 .withCauseInstanceOf(TokenException.class);
+    }
+
+    /** Like many libraries, SoftHSM finds a token again only after it has been initialised anew. */
+    @Test
+    @Timeout(60)
+    void signsAgainWhenTheTokenReturns() throws IOException {
+        RemoteKey key = signer(TOKEN, BY_SKI).remoteKey().orElseThrow();
+        Files.move(directory.resolve("tokens"), directory.resolve("away"));
+        try {
+            assertThat(IntStream.range(0, 40)
+                            .mapToObj(each -> key.sign(PAYLOAD, false))
+                            .toList())
+                    .allSatisfy(
+                            signature -> assertThatThrownBy(signature::join).hasCauseInstanceOf(TokenException.class));
+        } finally {
+            Files.move(directory.resolve("away"), directory.resolve("tokens"));
+        }
+
+        while (key.outage().isPresent() && !Thread.interrupted()) {
+            key.sign(PAYLOAD, true).exceptionally(failure -> PAYLOAD).join();
+        }
+        assertThat(isGood(BY_SKI, key.sign(PAYLOAD, true).join())).isTrue();
     }
 
     @Test

@@ -95,7 +95,7 @@ public final class SoftHsm {
 
     /** Lets {@link #closeAllSessions} wait for the calls of this JVM's signers. Call it before the first signer is made. */
     public static void trackCalls() {
-        Cryptoki library = new NativeCryptoki(LIBRARY);
+        Cryptoki library = SharedLibrary.at(LIBRARY);
         InvocationHandler tracked = (proxy, method, arguments) -> {
             CALLS.readLock().lock();
             try {
