@@ -77,13 +77,13 @@ tests:
   - name: one chaincode is away for good, another for a moment
     interval: 1m
     input_series:
-      - {series: 'chaincode_launch_failures{job="peers", instance="a", chaincode="gone"}', values: 0+1x20}
-      - {series: 'chaincode_launch_failures{job="peers", instance="a", chaincode="back"}', values: 0x5 1x15}
+      - {series: 'chaincode_launch_duration_count{success="false", job="peers", instance="a", chaincode="gone"}', values: 0+1x20}
+      - {series: 'chaincode_launch_duration_count{success="false", job="peers", instance="a", chaincode="back"}', values: 0x5 1x15}
     alert_rule_test:
       - eval_time: 12m
         alertname: ChaincodeUnreachable
         exp_alerts:
-          - exp_labels: {job: peers, instance: a, chaincode: gone, severity: warning}
+          - exp_labels: {job: peers, instance: a, chaincode: gone, success: "false", severity: warning}
             exp_annotations: {summary: "a cannot reach the chaincode gone"}
 
   - name: validation stops, and verdicts differ

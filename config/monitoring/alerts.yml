@@ -33,7 +33,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $value | humanizePercentage }} of the transactions in {{ $labels.channel }} are invalid"}
       - alert: ChaincodeUnreachable
-        expr: rate(chaincode_launch_failures[5m]) > 0
+        expr: rate(chaincode_launch_duration_count{success="false"}[5m]) > 0
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot reach the chaincode {{ $labels.chaincode }}"}

@@ -53,11 +53,7 @@ public final class Endorser {
             if (channel.isPresent() && !call.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
                 requireRight(call);
             }
-            long begun = System.nanoTime();
-            return simulate(call, purpose, channel.orElse(null), lane).thenApply(answer -> {
-                ports.metrics().answered(call, answer.isOfChaincode(), begun);
-                return answer;
-            });
+            return simulate(call, purpose, channel.orElse(null), lane);
         } catch (IllegalStateException noState) {
             // Not an error of the call, after which a Go gateway would drop its connection to this peer.
             return refusal("this peer cannot endorse at the moment: " + noState.getMessage());
@@ -123,7 +119,6 @@ public final class Endorser {
         try {
             chaincode = execution.proposed(channel, simulator);
         } catch (EndorsementException e) {
-            ports.metrics().failed("endorser_chaincode_instantiation_failures", call);
             return refusal("make sure the chaincode " + call.chaincode() + " has been successfully defined on channel "
                     + call.channel() + " and try again: " + e.text());
         }
@@ -154,7 +149,7 @@ public final class Endorser {
             return Answer.refusal("endorsing with plugin failed: plugin with name " + plugin
                     + " could not be used: plugin with name " + plugin + " wasn't found");
         }
-        if (answer.isClientError()) {
+        if (answer.isClientError() && !call.channel().isEmpty()) {
             ports.metrics().failed("endorser_endorsement_failures", call, "chaincodeerror", "true");
         }
         return answer;

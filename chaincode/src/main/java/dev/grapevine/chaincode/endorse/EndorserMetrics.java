@@ -5,7 +5,9 @@ import dev.grapevine.proto.Meters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
 
 /** Fabric's metrics of the endorser. Safe from any thread. */
 public final class EndorserMetrics {
@@ -34,7 +36,7 @@ public final class EndorserMetrics {
     /**
      * A proposal has passed all checks and been answered.
      *
-     * @param success whether the answer is the chaincode's, whatever its status, and not a refusal by the peer
+     * @param success whether the proposal is endorsed or, outside a channel, has a chaincode's response with any status
      * @param begun by {@link System#nanoTime}
      */
     public void answered(UnpackedProposal proposal, boolean success, long begun) {
@@ -43,6 +45,28 @@ public final class EndorserMetrics {
         }
         meters.histogram("endorser_proposal_duration", labels(proposal, "success", Boolean.toString(success)))
                 .observe((System.nanoTime() - begun) / 1e9);
+    }
+
+    /**
+     * Counts a proposal that has passed all checks when its response is ready. An evaluation counts as if it were endorsed.
+     *
+     * @param response follows from the answer once its private data is distributed and it is signed; fails if it cannot be signed
+     */
+    public CompletableFuture<ProposalResponse> measure(
+            UnpackedProposal proposal, Answer answer, CompletableFuture<ProposalResponse> response, long begun) {
+        return response.whenComplete((sent, failure) -> {
+            boolean unchanged = sent != null
+                    && sent.getResponse().getStatus() == answer.response().getStatus();
+            if (sent == null) {
+                failed("endorser_endorsement_failures", proposal, "chaincodeerror", "false");
+            } else if (!unchanged) {
+                failed("endorser_proposal_simulation_failures", proposal);
+            }
+            answered(
+                    proposal,
+                    unchanged && (proposal.channel().isEmpty() ? answer.isOfChaincode() : answer.isSuccess()),
+                    begun);
+        });
     }
 
     /** Counts a failure under Fabric's name for its kind, by channel, chaincode and further labels. */

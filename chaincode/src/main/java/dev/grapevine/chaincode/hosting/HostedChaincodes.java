@@ -131,13 +131,21 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
 
     @Override
     public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
-        CompletableFuture<Answer> answer =
-                endorser.process(proposal, purpose).thenApply(given -> explain(given, proposal));
-        return (purpose == Purpose.EVALUATION
-                        ? answer.thenApply(Answer::unsigned)
-                        : answer.thenCompose(given -> distribute(given, proposal))
-                                .thenCompose(given -> given.signedBy(host.self())))
+        long begun = System.nanoTime();
+        return endorser.process(proposal, purpose)
+                .thenCompose(answer -> respond(explain(answer, proposal), proposal, purpose, begun))
                 .exceptionally(HostedChaincodes::refuse);
+    }
+
+    private CompletableFuture<ProposalResponse> respond(
+            Answer answer, UnpackedProposal proposal, Purpose purpose, long begun) {
+        CompletableFuture<ProposalResponse> response = purpose == Purpose.EVALUATION
+                ? CompletableFuture.completedFuture(answer.unsigned())
+                : distribute(answer, proposal).thenCompose(given -> given.signedBy(host.self()));
+        // Anybody can name a channel that does not exist, and so must not create a series.
+        return proposal.channel().isEmpty() || channels.find(proposal.channel()).isPresent()
+                ? host.metrics().measure(proposal, answer, response, begun)
+                : response;
     }
 
     /** Fabric's words name neither the chaincode nor a remedy. They stay at the end, where gateways and scripts look for them. */

@@ -202,10 +202,7 @@ final class PackageRunner {
     }
 
     private void timedOut(Launch current) {
-        context.meters()
-                .counter("chaincode_launch_timeouts", "chaincode", id.text())
-                .increment();
-        failed(current, timeout());
+        failed(current, timeout(), "chaincode_launch_timeouts");
     }
 
     private LaunchException timeout() {
@@ -218,11 +215,13 @@ final class PackageRunner {
     }
 
     private void failed(Launch current, Throwable error) {
+        failed(current, error, "chaincode_launch_failures");
+    }
+
+    private void failed(Launch current, Throwable error, String counter) {
         LaunchException cause = LaunchException.of("error starting container: error starting container", error);
         measure(current, false);
-        context.meters()
-                .counter("chaincode_launch_failures", "chaincode", id.text())
-                .increment();
+        context.meters().counter(counter, "chaincode", id.text()).increment();
         Duration wait = backoff.afterFailure(current.longestBackoff);
         recover(current, cause, wait.compareTo(build.untilRetry()) > 0 ? wait : build.untilRetry());
     }

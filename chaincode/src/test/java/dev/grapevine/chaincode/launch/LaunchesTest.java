@@ -14,6 +14,7 @@ import dev.grapevine.chaincode.install.PackageFolder;
 import dev.grapevine.chaincode.launch.LaunchStatus.Phase;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ class LaunchesTest {
     private final List<CompletableFuture<Optional<Build>>> builds = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
     private final PackageId shop = SHOP.id();
+    private final RecordingMeters meters = new RecordingMeters();
     private boolean buildsAtOnce = true;
     private PackageFolder packages;
     private Launches launches;
@@ -95,8 +97,7 @@ class LaunchesTest {
     void start(@TempDir Path directory) throws IOException {
         packages = new PackageFolder(directory, () -> {});
         packages.add(SHOP);
-        launches =
-                new Launches(new LaunchContext(this::build, packages, loop, loop::execute, START_TIMEOUT, Meters.NONE));
+        launches = new Launches(new LaunchContext(this::build, packages, loop, loop::execute, START_TIMEOUT, meters));
     }
 
     private CompletableFuture<Optional<Build>> build(ChaincodePackage source) {
@@ -247,6 +248,8 @@ class LaunchesTest {
                 .startsWith("could not launch chaincode " + shop + ": timeout expired while starting chaincode " + shop
                         + " for transaction");
         assertThat(runs).singleElement().matches(run -> run.stopped);
+        assertThat(meters.value("chaincode_launch_timeouts")).isEqualTo(1);
+        assertThat(meters.value("chaincode_launch_failures")).isZero();
     }
 
     @Test

@@ -138,6 +138,37 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    void errorsOfChaincodesAreNoSuccessfulProposals() {
+        String before = successes();
+
+        assertThat(org1.propose("shop", "keep", "undefined", "price", "7")
+                        .join()
+                        .getPayload())
+                .isNotEmpty();
+        assertThat(org1.propose("qscc", "GetBlockByNumber", "lab", "99999")
+                        .join()
+                        .hasEndorsement())
+                .isFalse();
+        refusal(org1.propose("absent", "get"));
+
+        assertThat(successes()).isEqualTo(before);
+        assertThat(org1.meters.scrape())
+                .contains(
+                        "{chaincode=\"shop\",channel=\"lab\",success=\"false\"}",
+                        "{chaincode=\"qscc\",channel=\"lab\",success=\"false\"}")
+                .doesNotContain("endorser_chaincode_instantiation_failures");
+    }
+
+    private static String successes() {
+        return org1.meters
+                .scrape()
+                .lines()
+                .filter(line -> line.startsWith("endorser_successful_proposals "))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
     @Tag("chaincode-lifecycle")
     void deployDoesWhatIsLeftAndSaysWhoElseHasToApprove() {
         String first = succeed(org1.run("deploy", "-n", "steps", "--address=localhost:" + port, EITHER));
@@ -250,6 +281,10 @@ class ChaincodeOnPeersTest {
                     .isTrue();
             assertThat(refusal(org1.propose("secrets", "keep", "many", "price", "7")))
                     .startsWith("error in simulation: failed to distribute private collection, txID ");
+            assertThat(org1.meters.scrape())
+                    .contains(
+                            "endorser_proposal_simulation_failures{chaincode=\"secrets\",channel=\"lab\"} 1",
+                            "endorser_proposal_duration_count{chaincode=\"secrets\",channel=\"lab\",success=\"false\"} 1");
         }
     }
 

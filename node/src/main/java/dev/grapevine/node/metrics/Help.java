@@ -55,8 +55,8 @@ final class Help {
             Map.entry("gossip_privdata_retrieve_duration", "Seconds to look up private data that a peer asks for."),
             Map.entry(
                     "certificate_expiration_timestamp_seconds", "Expiry of a certificate of this node, in Unix time."),
-            Map.entry("endorser_successful_proposals", "Proposals that got a chaincode response with any status."),
-            Map.entry("endorser_proposal_duration", "Seconds to process a proposal after its checks."),
+            Map.entry("endorser_successful_proposals", "Proposals that were endorsed, or answered outside a channel."),
+            Map.entry("endorser_proposal_duration", "Seconds to process a proposal that passed its checks."),
             Map.entry("chaincode_connected", "1 while the stream to a chaincode package is open, else 0."),
             Map.entry("chaincode_launch_duration", "Seconds of an attempt to launch a chaincode or connect to it."),
             Map.entry(
@@ -64,6 +64,10 @@ final class Help {
                     "Seconds to build the image of a chaincode."),
             Map.entry("node_broken_invariants", "Internal errors caught on the event loop."),
             Map.entry("process_cpu_seconds_total", "CPU time of this process in seconds."),
+            Map.entry("process_resident_memory_bytes", "Resident memory of this process in bytes."),
+            Map.entry("process_virtual_memory_bytes", "Virtual memory of this process in bytes."),
+            Map.entry("process_virtual_memory_max_bytes", "Limit of virtual memory in bytes."),
+            Map.entry("process_max_fds", "Limit of open file descriptors."),
             Map.entry("process_open_fds", "Open file descriptors."),
             Map.entry("process_start_time_seconds", "Start of this process in Unix time."),
             Map.entry("jvm_memory_used_bytes", "Memory in use, by area."),

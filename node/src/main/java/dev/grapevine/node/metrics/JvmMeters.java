@@ -2,15 +2,24 @@ package dev.grapevine.node.metrics;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** Metrics of the JVM and the operating system about this process, read afresh at each scrape. */
 public final class JvmMeters {
     private static final double MILLIS = 1e3;
     private static final double NANOS = 1e9;
+    private static final double KIB = 1024;
+
+    /** A Go peer reports the largest unsigned number where there is no limit. */
+    private static final double UNLIMITED = 0x1p64;
 
     private final PrometheusMeters meters;
 
@@ -37,6 +46,23 @@ public final class JvmMeters {
         }
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
             set((double) unix.getOpenFileDescriptorCount(), "process_open_fds");
+            set((double) unix.getMaxFileDescriptorCount(), "process_max_fds");
+        }
+        fromProc("status", "VmRSS:").ifPresent(size -> set(size * KIB, "process_resident_memory_bytes"));
+        fromProc("status", "VmSize:").ifPresent(size -> set(size * KIB, "process_virtual_memory_bytes"));
+        fromProc("limits", "Max address space").ifPresent(limit -> set(limit, "process_virtual_memory_max_bytes"));
+    }
+
+    /** Reads the number after a label in one of Linux's files about this process; empty on other systems. */
+    private static Optional<Double> fromProc(String file, String label) {
+        try {
+            return Files.readAllLines(Path.of("/proc/self", file), StandardCharsets.ISO_8859_1).stream()
+                    .filter(line -> line.startsWith(label))
+                    .map(line -> line.substring(label.length()).strip().split("\\s", 2)[0])
+                    .map(value -> value.equals("unlimited") ? UNLIMITED : Double.parseDouble(value))
+                    .findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 

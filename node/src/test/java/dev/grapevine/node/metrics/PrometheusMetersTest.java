@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class PrometheusMetersTest {
     private final PrometheusMeters meters = new PrometheusMeters();
@@ -88,5 +90,22 @@ class PrometheusMetersTest {
                 .contains("jvm_memory_used_bytes{area=\"heap\"} ")
                 .contains("# TYPE process_cpu_seconds_total counter\nprocess_cpu_seconds_total ")
                 .contains("process_start_time_seconds ");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void reportsTheProcessMemoryInBytesUnderAGoPeersNames() {
+        JvmMeters.register(meters);
+
+        assertThat(meters.scrape()).contains("\nprocess_max_fds ", "\nprocess_virtual_memory_max_bytes ");
+        assertThat(scraped("process_resident_memory_bytes")).isBetween(1e7, scraped("process_virtual_memory_bytes"));
+    }
+
+    private double scraped(String name) {
+        return meters.scrape()
+                .lines()
+                .filter(line -> line.startsWith(name + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+                .sum();
     }
 }

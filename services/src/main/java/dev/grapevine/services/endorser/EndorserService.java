@@ -106,13 +106,12 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
                     .withDescription("endorse requests are blocked while ledgers are being rebuilt")
                     .asRuntimeException());
         }
-        settings.metrics().received();
         Optional<String> untimely = settings.timeWindow().flatMap(window -> untimely(proposal, window));
         if (untimely.isPresent()) {
-            settings.metrics().invalid();
             return CompletableFuture.failedFuture(
                     Status.UNKNOWN.withDescription(untimely.get()).asRuntimeException());
         }
+        settings.metrics().received();
         SystemChaincode chaincode = system.get(proposal.chaincode());
         if (chaincode == null) {
             return admit(proposal, purpose);
@@ -164,19 +163,20 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         }
         long begun = System.nanoTime();
         return chaincode.invoke(proposal).thenCompose(response -> {
-            settings.metrics().answered(proposal, true, begun);
             if (response.getStatus() != SystemChaincode.OK
                     && !proposal.channel().isEmpty()) {
                 // Each function has checked its policy, which a non-member fails too, but Fabric has other words for
                 // that.
                 requireMember(proposal);
             }
-            return Answer.ofSystemChaincode(proposal, response).signedBy(self);
+            Answer answer = Answer.ofSystemChaincode(proposal, response);
+            return settings.metrics().measure(proposal, answer, answer.signedBy(self), begun);
         });
     }
 
     private void requireMember(UnpackedProposal proposal) {
         access.checkMember(proposal.channel(), proposal.creator()).ifPresent(why -> {
+            settings.metrics().invalid();
             throw Status.UNKNOWN
                     .withDescription("error validating proposal: " + why.detail())
                     .asRuntimeException();
