@@ -5,9 +5,12 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The address at which this peer listens, and the addresses that it advertises. */
 public final class Addresses {
@@ -64,20 +67,59 @@ public final class Addresses {
         return new Endpoint(own.orElse("localhost"), endpoint.get().port()).toString();
     }
 
-    /** The first address of this machine that is not its loopback; one of version 4 if there is any. */
+    /**
+     * The address for other organisations; empty if there is none. A Go peer advertises any text, and so takes part in gossip between
+     * organisations. A host without a port therefore gets the port of {@code internal}.
+     */
+    static String external(Settings settings, String internal) {
+        String key = "peer.gossip.externalEndpoint";
+        String configured = settings.text(key, "");
+        if (configured.isEmpty() || Endpoint.fault(configured).isEmpty()) {
+            return configured;
+        }
+        String completed = configured + internal.substring(Math.max(0, internal.lastIndexOf(':')));
+        boolean usable = Endpoint.fault(completed).isEmpty();
+        settings.tolerate(key, configured, "it must be host:port", usable ? completed : "no external endpoint");
+        return usable ? completed : "";
+    }
+
+    /** The bootstrap peers that can be dialled. A Go peer starts with the others too, and never reaches them. */
+    static List<String> bootstrap(Settings settings) {
+        String key = "peer.gossip.bootstrap";
+        List<String> usable = new ArrayList<>();
+        for (String entry : settings.list(key)) {
+            Endpoint.fault(entry)
+                    .ifPresentOrElse(
+                            fault -> settings.warn(key + " has the entry '" + entry + "', which is ignored: " + fault),
+                            () -> usable.add(entry));
+        }
+        return usable;
+    }
+
+    /** The first IPv4 address of this machine that is not a loopback address, as in Fabric; without one, a routable IPv6 address. */
     private static Optional<String> ownHost() {
         try {
-            List<InetAddress> own = Collections.list(NetworkInterface.getNetworkInterfaces()).stream()
-                    .flatMap(NetworkInterface::inetAddresses)
-                    .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+            List<InetAddress> own = NetworkInterface.networkInterfaces()
+                    .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+                    .flatMap(Addresses::inKernelOrder)
+                    .filter(address -> !address.isLoopbackAddress())
                     .toList();
             return own.stream()
                     .filter(Inet4Address.class::isInstance)
                     .findFirst()
-                    .or(() -> own.stream().findFirst())
+                    .or(() -> own.stream()
+                            .filter(address -> !address.isLinkLocalAddress())
+                            .findFirst())
                     .map(InetAddress::getHostAddress);
         } catch (SocketException e) {
             return Optional.empty();
         }
+    }
+
+    /** Java lists the addresses of an interface from last to first. */
+    private static Stream<InetAddress> inKernelOrder(NetworkInterface device) {
+        List<InetAddress> addresses = Collections.list(device.getInetAddresses());
+        Collections.reverse(addresses);
+        return addresses.stream();
     }
 }

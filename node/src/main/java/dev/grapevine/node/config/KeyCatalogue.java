@@ -98,6 +98,13 @@ public record KeyCatalogue(List<Key> entries) {
         return ProbableKey.of(key, entries.stream().map(Key::name).toList());
     }
 
+    /** Whether Fabric lacks this key. */
+    boolean isAdded(String key) {
+        return find(YamlTree.environmentName(key))
+                .filter(known -> known.treatment() == Treatment.ADDED)
+                .isPresent();
+    }
+
     private Optional<Key> find(String variable) {
         return entries.stream().filter(key -> key.covers(variable)).findFirst();
     }

@@ -42,11 +42,12 @@ record MemberReader(Settings settings) {
         Duration alive = settings.duration(GOSSIP + "aliveTimeInterval", fabric.aliveTimeInterval());
         Duration expiration =
                 settings.duration(GOSSIP + "aliveExpirationTimeout", alive.multipliedBy(INTERVALS_TO_EXPIRE));
+        String endpoint = settings.text(GOSSIP + "endpoint", address);
         return settings.checked(
                 () -> new DiscoveryConfig(
-                        settings.text(GOSSIP + "endpoint", address),
-                        settings.text(GOSSIP + "externalEndpoint", ""),
-                        settings.list(GOSSIP + "bootstrap"),
+                        endpoint,
+                        Addresses.external(settings, endpoint),
+                        Addresses.bootstrap(settings),
                         alive,
                         expiration,
                         settings.duration(GOSSIP + "reconnectInterval", expiration),

@@ -32,7 +32,7 @@ public record OperationsSettings(
         address.ifPresent(text -> Addresses.check(settings, "operations.listenAddress", text));
         String provider = settings.word("metrics.provider", "disabled");
         if (!Set.of("prometheus", "statsd", "disabled").contains(provider)) {
-            settings.fault("metrics.provider", provider, "it must be prometheus, statsd or disabled");
+            settings.tolerate("metrics.provider", provider, "it must be prometheus, statsd or disabled", "disabled");
         }
         boolean sends = provider.equals("statsd");
         StatsdSettings statsd = sends ? statsd(settings) : settings.leniently(() -> statsd(settings));

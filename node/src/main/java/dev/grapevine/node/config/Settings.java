@@ -17,9 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,14 +28,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class Settings {
     private static final Logger LOG = LoggerFactory.getLogger(Settings.class);
-    private static final Set<String> TRUE = Set.of("true", "t", "1");
-    private static final Set<String> FALSE = Set.of("false", "f", "0");
+
+    /** Larger counts are as good as unlimited, and twice this one still fits an {@code int}. */
+    private static final int LARGEST_COUNT = 1_000_000_000;
+
+    /** No duration of Fabric's sample file is shorter. A smaller number without a unit was not meant as nanoseconds. */
+    private static final Duration SHORTEST_WITHOUT_UNIT = Duration.ofMillis(10);
+
+    private static final Pattern TLS_SWITCH = Pattern.compile("(peer|operations)\\.tls\\.\\w+");
 
     /** A slip in one of these would have a peer begin with empty ledgers somewhere else. */
     private static final Set<String> STORAGE =
             Set.of("peer.fileSystemPath", "ledger.snapshots.rootDir", "ledger.retention.archiveDir");
-
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,18})\\s*([kmg]?)b?");
 
     private final Map<String, Object> values;
     private final Map<String, String> environment;
@@ -46,6 +48,8 @@ public final class Settings {
     private final List<String> faults = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> asked = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+    private boolean standsIn;
 
     /** @param source the file; relative paths are relative to its folder */
     public Settings(Map<String, Object> values, Map<String, String> environment, Path source) {
@@ -63,6 +67,11 @@ public final class Settings {
      */
     public static Settings read(Path file, Map<String, String> environment) throws IOException, ConfigurationException {
         return new Settings(YamlTree.read(file), environment, file);
+    }
+
+    /** Lets an unreadable value switch TLS off, with a warning, because the Go peer that is replaced ran that way. */
+    public void standInForGoPeer() {
+        standsIn = true;
     }
 
     public Set<String> keys() {
@@ -137,6 +146,20 @@ public final class Settings {
         faults.add(key + " is '" + value + "': " + right);
     }
 
+    /**
+     * Notes an invalid value with which a Go peer starts. That is a warning, but a fault if Fabric lacks the key or if TLS would be switched off.
+     *
+     * @param instead what applies, such as "the default"
+     */
+    public void tolerate(String key, Object value, String right, Object instead) {
+        if (KeyCatalogue.load().isAdded(key)
+                || (!standsIn && TLS_SWITCH.matcher(key).matches())) {
+            fault(key, value, right);
+        } else {
+            warnings.add(key + " is '" + value + "': " + right + ". Using " + instead + " instead");
+        }
+    }
+
     /** The raw value; an environment variable that is empty counts as not set, as in Fabric up to version 2. */
     public Optional<Object> raw(String key) {
         asked.add(key);
@@ -174,23 +197,19 @@ public final class Settings {
     }
 
     boolean isSet(String key) {
-        return raw(key).isPresent();
+        return !stripped(key).isEmpty();
     }
 
-    private <T> T read(String key, T otherwise, Function<String, Optional<T>> parse, String right) {
-        Optional<String> text = raw(key).map(value -> value.toString().strip()).filter(value -> !value.isEmpty());
-        if (text.isEmpty()) {
-            return otherwise;
-        }
-        Optional<T> value = parse.apply(text.get());
-        if (value.isEmpty()) {
-            fault(key, text.get(), right);
-        }
-        return value.orElse(otherwise);
+    private String stripped(String key) {
+        return raw(key).map(value -> value.toString().strip()).orElse("");
     }
 
     public String text(String key, String otherwise) {
-        return read(key, otherwise, Optional::of, "");
+        String text = stripped(key);
+        if (text.matches("\".*\"|'.*'")) {
+            warnings.add(key + " has quotes that are part of its value, as on a Go peer. Remove them");
+        }
+        return text.isEmpty() ? otherwise : text;
     }
 
     /** One of a few words, in whatever letter case it was typed. */
@@ -198,51 +217,63 @@ public final class Settings {
         return text(key, otherwise).toLowerCase(Locale.ROOT);
     }
 
+    /** A boolean; what cannot be read is false, as in Fabric. */
     public boolean flag(String key, boolean otherwise) {
-        return read(key, otherwise, text -> flag(key, text.toLowerCase(Locale.ROOT)), "it must be true or false");
+        String text = stripped(key);
+        return text.isEmpty()
+                ? otherwise
+                : ViperValues.flag(text, !isOverridden(key)).orElseGet(() -> oddFlag(key, text));
     }
 
     /** To Fabric a variable that says yes is false, and so is a file that does, from version 3 on. */
-    private Optional<Boolean> flag(String key, String word) {
-        if (TRUE.contains(word) || FALSE.contains(word)) {
-            return Optional.of(TRUE.contains(word));
+    private boolean oddFlag(String key, String text) {
+        Optional<Boolean> spoken = YamlText.flag(text);
+        if (spoken.orElse(false) && !isOverridden(key)) {
+            warnings.add(key + " is '" + text + "' and counts as true, but Fabric v3 reads it as false. Write true");
+            return true;
         }
-        Optional<Boolean> spoken = YamlText.flag(word);
-        if (spoken.filter(Boolean::booleanValue).isEmpty()) {
-            return spoken;
+        if (spoken.orElse(true)) {
+            tolerate(key, text, "it must be true or false", false);
         }
-        if (isOverridden(key)) {
-            return Optional.empty();
-        }
-        warnings.add(key + " is '" + word + "' and counts as true, but Fabric v3 reads it as false. Write true");
-        return spoken;
+        return false;
     }
 
-    /** A duration; zero stands for the default, as in Fabric. */
+    /** A duration; zero and what cannot be read stand for the default, as in Fabric. */
     public Duration duration(String key, Duration otherwise) {
-        Duration value = read(
-                key,
-                otherwise,
-                GoDuration::parse,
-                "it must be a duration with its unit, such as 300ms, 10s or 1m30s (ns, us, ms, s, m, h)");
-        return value.isZero() ? otherwise : value;
+        String text = stripped(key);
+        Optional<Duration> value = ViperValues.duration(text, !isOverridden(key));
+        if (text.isEmpty() || value.filter(Duration::isZero).isPresent()) {
+            return otherwise;
+        }
+        if (value.isPresent() && (ViperValues.hasUnit(text) || value.get().compareTo(SHORTEST_WITHOUT_UNIT) >= 0)) {
+            return value.get();
+        }
+        String right = "it must be a positive duration with its unit, such as 300ms, 10s or 1m30s"
+                + (value.isPresent() ? "; a number without a unit counts nanoseconds" : "");
+        tolerate(key, text, right, GoDuration.text(otherwise));
+        return otherwise;
     }
 
-    /** A whole number from {@code least} on; where that is above zero, zero stands for the default, as in Fabric. */
+    /** A whole number from {@code least} on. What cannot be read is zero, as in Fabric, and zero stands for the default if it is too small. */
     public int number(String key, int otherwise, int least) {
-        int value = read(
-                key,
-                otherwise,
-                text -> text.matches("0|[1-9]\\d{0,8}") ? Optional.of(Integer.parseInt(text)) : Optional.empty(),
-                "it must be a whole number, such as " + otherwise);
-        if (value == 0 && least > 0) {
+        String text = stripped(key);
+        if (text.isEmpty()) {
             return otherwise;
         }
-        if (value < least) {
-            fault(key, value, "it must be at least " + least);
-            return otherwise;
+        Optional<Long> read = ViperValues.number(text, !isOverridden(key));
+        long value = read.orElse(0L);
+        int used = value < least ? otherwise : (int) Math.min(value, LARGEST_COUNT);
+        if (read.isEmpty()) {
+            tolerate(key, text, "it must be a whole number, such as " + otherwise, used);
+        } else if (value < least && value != 0) {
+            tolerate(key, text, "it must be at least " + least, used);
         }
-        return value;
+        return used;
+    }
+
+    /** A number of the file in any of YAML's notations; empty if the text is none. */
+    public static Optional<Long> wholeNumber(String text) {
+        return ViperValues.number(text, true);
     }
 
     /** How much there may be at once; zero stands for any number, as in Fabric. */
@@ -251,24 +282,16 @@ public final class Settings {
         return value == 0 ? Integer.MAX_VALUE : value;
     }
 
-    /** A number of bytes, at most 2 GiB - 1. */
+    /** A number of bytes, of which at most 2 GiB - 1 apply; zero stands for the default, as in Fabric. */
     public int size(String key, int otherwise) {
-        return read(
-                key,
-                otherwise,
-                Settings::bytes,
-                "it must be a number of bytes from 1 up to " + Integer.MAX_VALUE + ", such as " + otherwise
-                        + " or 100MB");
-    }
-
-    private static Optional<Integer> bytes(String text) {
-        Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
-        if (!size.matches()) {
-            return Optional.empty();
+        String text = stripped(key);
+        Optional<Long> bytes = ViperValues.size(text, !isOverridden(key));
+        if (bytes.isEmpty() && !text.isEmpty()) {
+            tolerate(key, text, "it must be a number of bytes, such as " + otherwise + " or 100MB", otherwise);
         }
-        int shift = "kmg".indexOf(size.group(2)) * 10 + 10;
-        double value = Double.parseDouble(size.group(1)) * (size.group(2).isEmpty() ? 1 : 1L << shift);
-        return value >= 1 && value <= Integer.MAX_VALUE ? Optional.of((int) value) : Optional.empty();
+        return bytes.filter(value -> value > 0)
+                .map(value -> (int) Math.min(value, Integer.MAX_VALUE))
+                .orElse(otherwise);
     }
 
     /** Several words: a YAML list, or text in which spaces or commas stand between them, in brackets or not. */

@@ -53,7 +53,7 @@ public record TlsConfiguration(
 
     /** Those of the peer's own port, with the credentials for dialling that only its section has. */
     static Optional<TlsConfiguration> ofPeer(Settings settings) {
-        if (!settings.isSet("peer.tls.enabled")) {
+        if (settings.raw("peer.tls.enabled").isEmpty()) {
             settings.fault("peer.tls.enabled", "", "it must be set: true, or false to run without TLS");
         }
         return read(settings, "peer.tls", false).map(server -> {

@@ -18,6 +18,10 @@ public final class YamlTree {
     private static final Pattern PIN = Pattern.compile("(?im)^[^#\\n]*\\bpin\\b[\"': \\t]*[^\"':#\\s]");
     private static final Pattern LINE = Pattern.compile(", line (\\d+), column");
 
+    /** The keys that have a list of mappings. Viper takes a single mapping for a list of one. */
+    private static final Pattern LISTS =
+            Pattern.compile("(?i)chaincode\\.externalBuilders|peer\\.deliveryclient\\.addressOverrides");
+
     private YamlTree() {}
 
     /** An order and equality of keys that knows no case. */
@@ -66,12 +70,30 @@ public final class YamlTree {
     }
 
     private static void flatten(String key, @Nullable Object value, Map<String, Object> flat) {
-        if (value instanceof Map<?, ?> branch) {
+        if (value instanceof Map && LISTS.matcher(key).matches()) {
+            flatten(key, asList(value), flat);
+        } else if (value instanceof Map<?, ?> branch) {
             String prefix = key.isEmpty() ? "" : key + ".";
             branch.forEach((name, child) -> flatten(prefix + name, child, flat));
         } else if (value != null && flat.put(key, value) != null) {
             throw new IllegalArgumentException("has " + key + " twice, in different letter case");
         }
+    }
+
+    /**
+     * Reads a list of mappings, which a variable holds as YAML text.
+     *
+     * @throws IllegalArgumentException if the value is neither a list nor a single mapping
+     */
+    public static List<?> asList(Object value) {
+        Object parsed = value instanceof String text ? YamlText.parse(text) : value;
+        if (parsed instanceof Map<?, ?> single) {
+            return single.isEmpty() ? List.of() : List.of(single);
+        }
+        if (parsed == null || parsed instanceof List) {
+            return parsed == null ? List.of() : (List<?>) parsed;
+        }
+        throw new IllegalArgumentException("has '" + value + "' in place of a list");
     }
 
     /** How an environment variable for this key is called. */

@@ -76,7 +76,7 @@ class SettingsTest {
 
         Settings variable = new Settings(Map.of(), Map.of("CORE_KEY", "yes"), Path.of("core.yaml"));
         assertThat(variable.flag("key", false)).isFalse();
-        assertThatThrownBy(variable::requireNoFaults).hasMessageContaining("key is 'yes': it must be true or false");
+        assertThat(variable.warnings()).containsExactly("key is 'yes': it must be true or false. Using false instead");
     }
 
     @Test
@@ -120,6 +120,60 @@ class SettingsTest {
 
         assertThat(discovery.aliveExpirationTimeout()).isEqualTo(Duration.ofSeconds(10));
         assertThat(discovery.reconnectInterval()).isEqualTo(Duration.ofSeconds(10));
+    }
+
+    private static Settings inVariable(String key, String value) {
+        return new Settings(Map.of(), Map.of(YamlTree.environmentName(key), value), Path.of("core.yaml"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, false", "5000, false", "'\"10s\"', false", "-5s, false", "1d, false", "1500000000, true"})
+    void usesADurationWithoutAUnitOnlyIfItCanMeanNanoseconds(String text, boolean used) {
+        Settings settings = inVariable("key", text);
+
+        assertThat(settings.duration("key", Duration.ofSeconds(3))).hasMillis(used ? 1500 : 3000);
+        assertThat(settings.warnings()).hasSize(used ? 0 : 1).allMatch(warning -> warning.endsWith("Using 3s instead"));
+        assertThat(settings.faults()).isEmpty();
+    }
+
+    @Test
+    void readsLargeNumbersAndHelmsExponents() {
+        assertThat(with("1.048576e+08").size("key", 1)).isEqualTo(104_857_600);
+        assertThat(with("4GB").size("key", 1)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(with("1000000000").number("key", 7, 1)).isEqualTo(1_000_000_000);
+        assertThat(with("9999999999").number("key", 7, 1)).isEqualTo(1_000_000_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"5\"", "1e+06", "many"})
+    void takesAnUnreadableVariableForZeroAsFabricDoes(String text) {
+        Settings settings = inVariable("key", text);
+
+        assertThat(settings.number("key", 7, 1)).isEqualTo(7);
+        assertThat(settings.limit("key", 7)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(settings.size("key", 7)).isEqualTo(7);
+        assertThat(settings.flag("key", true)).isFalse();
+        assertThat(settings.warnings()).hasSize(4);
+        assertThat(settings.faults()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "peer.tls.enabled, false, 1",
+        "peer.tls.clientAuthRequired, false, 1",
+        "operations.tls.enabled, false, 1",
+        "peer.tls.enabled, true, 0",
+        "peer.gossip.pvtData.enabled, true, 1"
+    })
+    void refusesAnUnreadableValueThatNoGoPeerHasRunWith(String key, boolean standsIn, int faults) {
+        Settings settings = inVariable(key, "\"true\"");
+        if (standsIn) {
+            settings.standInForGoPeer();
+        }
+
+        assertThat(settings.flag(key, true)).isFalse();
+        assertThat(settings.faults()).hasSize(faults);
+        assertThat(settings.warnings()).hasSize(1 - faults);
     }
 
     private static Settings with(Object value) {

@@ -2,10 +2,9 @@ package dev.grapevine.peer.config;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.pem.PemText;
-import dev.grapevine.crypto.yaml.YamlText;
-import dev.grapevine.node.config.Addresses;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.YamlTree;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.state.deliver.AddressOverride;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.io.UncheckedIOException;
@@ -13,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads {@code peer.deliveryclient}: how blocks are fetched from the ordering service. */
 record DeliveryReader(Settings settings) {
@@ -41,19 +42,17 @@ record DeliveryReader(Settings settings) {
         String key = CLIENT + "policy";
         String policy = settings.word(key, CLUSTER);
         if (!policy.equals(CLUSTER) && !policy.equals("simple")) {
-            settings.fault(key, policy, "it must be cluster or simple");
+            settings.tolerate(key, policy, "it must be cluster or simple", CLUSTER);
         }
-        return policy.equals(CLUSTER);
+        return !policy.equals("simple");
     }
 
     private List<AddressOverride> overrides() {
         Object value = settings.raw(OVERRIDES).orElse(List.of());
         try {
-            // In an environment variable the list is written as YAML text.
-            Object list = value instanceof String text ? YamlText.parse(text) : value;
-            return list instanceof List<?> items
-                    ? items.stream().map(this::override).toList()
-                    : wrong(value);
+            return YamlTree.asList(value).stream()
+                    .flatMap(item -> override(item).stream())
+                    .toList();
         } catch (IllegalArgumentException e) {
             return wrong(value);
         }
@@ -64,7 +63,8 @@ record DeliveryReader(Settings settings) {
         return List.of();
     }
 
-    private AddressOverride override(Object item) {
+    /** Empty if the override cannot work. A Go peer starts without it too. */
+    private Optional<AddressOverride> override(@Nullable Object item) {
         if (!(item instanceof Map<?, ?> fields)) {
             throw new IllegalArgumentException("not a mapping: " + item);
         }
@@ -72,20 +72,27 @@ record DeliveryReader(Settings settings) {
         fields.forEach((name, value) -> byName.put(String.valueOf(name), Objects.requireNonNullElse(value, "")));
         String from = byName.getOrDefault("from", "").toString();
         String to = byName.getOrDefault("to", "").toString();
-        Addresses.check(settings, OVERRIDES + ".from", from);
-        Addresses.check(settings, OVERRIDES + ".to", to);
         String roots = byName.getOrDefault("caCertsFile", "").toString();
-        return new AddressOverride(from, to, roots.isEmpty() ? List.of() : certificates(settings.resolve(roots)));
+        if (!Endpoint.parseListening(from).isAccepted()
+                || !Endpoint.parseListening(to).isAccepted()) {
+            return skip(item, "from and to must be host:port");
+        }
+        try {
+            return Optional.of(
+                    new AddressOverride(from, to, roots.isEmpty() ? List.of() : certificates(settings.resolve(roots))));
+        } catch (UncheckedIOException | IllegalArgumentException e) {
+            return skip(item, "caCertsFile cannot be used: " + e.getMessage());
+        }
     }
 
-    private List<ByteString> certificates(Path file) {
-        try {
-            PemText text = PemText.read(file);
-            text.certificates();
-            return List.of(text.text());
-        } catch (UncheckedIOException | IllegalArgumentException e) {
-            settings.fault(OVERRIDES + ".caCertsFile", file, String.valueOf(e.getMessage()));
-            return List.of();
-        }
+    private Optional<AddressOverride> skip(Object item, String reason) {
+        settings.warn(OVERRIDES + " has the entry " + item + ", which is ignored: " + reason);
+        return Optional.empty();
+    }
+
+    private static List<ByteString> certificates(Path file) {
+        PemText text = PemText.read(file);
+        text.certificates();
+        return List.of(text.text());
     }
 }

@@ -88,12 +88,11 @@ record DockerReader(Settings settings) {
 
     /** Helm writes large numbers with an exponent, which a Go peer accepts. */
     private long number(String name, String text) {
-        try {
-            return text.matches("\\d\\.\\d+e\\+\\d+") ? (long) Double.parseDouble(text) : Long.decode(text);
-        } catch (NumberFormatException e) {
-            settings.fault(HOST + name, text, "it must be a whole number without a unit");
-            return 0;
+        Optional<Long> number = Settings.wholeNumber(text);
+        if (number.isEmpty()) {
+            settings.tolerate(HOST + name, text, "it must be a whole number without a unit", 0);
         }
+        return number.orElse(0L);
     }
 
     /** A level by the name that Fabric's logger gives it. */

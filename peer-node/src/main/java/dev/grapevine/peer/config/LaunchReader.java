@@ -3,7 +3,6 @@ package dev.grapevine.peer.config;
 import dev.grapevine.chaincode.builder.ExternalBuilder;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.server.ServerSettings;
-import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.node.config.Addresses;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.YamlTree;
@@ -19,12 +18,12 @@ record LaunchReader(Settings settings) {
     private static final String BUILDERS = "chaincode.externalBuilders";
     private static final String MODE = "chaincode.mode";
 
-    /** A Go peer starts despite a malformed timeout, or number or flag for Docker, and so did the releases that ignored those keys. */
+    /** A Go peer starts despite a malformed path for Docker, and so did the releases that ignored those keys. */
     LaunchSettings read() {
         return new LaunchSettings(
-                settings.leniently(() -> settings.duration(
+                settings.duration(
                         "chaincode.installTimeout",
-                        LaunchSettings.servicesOnly().installTimeout())),
+                        LaunchSettings.servicesOnly().installTimeout()),
                 server(),
                 builders(),
                 List.copyOf(settings.leniently(new DockerReader(settings)::read).stream()
@@ -47,8 +46,7 @@ record LaunchReader(Settings settings) {
     private List<ExternalBuilder> builders() {
         Object value = settings.raw(BUILDERS).orElse(List.of());
         try {
-            Object list = value instanceof String text ? YamlText.parse(text) : value;
-            return elements(list).stream().map(LaunchReader::builder).toList();
+            return YamlTree.asList(value).stream().map(LaunchReader::builder).toList();
         } catch (IllegalArgumentException e) {
             settings.fault(
                     BUILDERS,
@@ -75,7 +73,9 @@ record LaunchReader(Settings settings) {
                 Path.of(required(fields, "path")),
                 propagated instanceof String one
                         ? List.of(one.split("\\s*,\\s*"))
-                        : elements(propagated).stream().map(Objects::toString).toList());
+                        : YamlTree.asList(Objects.requireNonNullElse(propagated, List.of())).stream()
+                                .map(Objects::toString)
+                                .toList());
     }
 
     private static String required(Map<String, Object> fields, String name) {
@@ -83,12 +83,5 @@ record LaunchReader(Settings settings) {
             return text;
         }
         throw new IllegalArgumentException("has a builder without a " + name);
-    }
-
-    private static List<?> elements(@Nullable Object value) {
-        if (value == null || value instanceof List) {
-            return value == null ? List.of() : (List<?>) value;
-        }
-        throw new IllegalArgumentException("has '" + value + "' in place of a list");
     }
 }

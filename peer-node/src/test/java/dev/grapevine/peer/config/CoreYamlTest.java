@@ -193,11 +193,9 @@ class CoreYamlTest {
             peer:
               address: nowhere
               tls: {enabled: maybe}
-              maxRecvMsgSize: lots
               mspConfigPath: nobody
               gossip:
-                pullInterval: 4
-                propagatePeerNum: many
+                liveness: {phiThreshold: many}
                 useLeaderElection: true
                 orgLeader: true
             metrics: {provider: statsd, statsd: {network: unix}}
@@ -207,10 +205,60 @@ class CoreYamlTest {
                 .hasMessageContaining("peer.localMspId is '': it must be the MSP ID")
                 .hasMessageContaining("peer.tls.enabled is 'maybe': it must be true or false")
                 .hasMessageContaining("peer.mspConfigPath is '" + folder.resolve("nobody") + "'")
-                .hasMessageContaining("peer.gossip.pullInterval is '4': it must be a duration with its unit")
-                .hasMessageContaining("peer.gossip.propagatePeerNum is 'many': it must be a whole number, such as 3")
+                .hasMessageContaining(
+                        "peer.gossip.liveness.phiThreshold is 'many': it must be a whole number, such as 8")
                 .hasMessageContaining("peer.gossip.useLeaderElection and peer.gossip.orgLeader are both true")
                 .hasMessageContaining("metrics.statsd.network is 'unix': it must be udp or tcp");
+    }
+
+    @Test
+    void startsWithTheValuesThatAGoPeerStartsWithAndWarnsOfThoseThatWereNotMeant() throws Exception {
+        Path file = Files.writeString(folder.resolve("core.yaml"), SMALLEST + """
+              maxRecvMsgSize: 2.097152e+08
+              gossip: {bootstrap: b.example c.example:7051, externalEndpoint: public.example, pullInterval: 4}
+              deliveryclient:
+                policy: bft
+                addressOverrides: {from: a.example:1, to: b.example:2}
+            chaincode:
+              externalBuilders: {name: only, path: /only}
+            ledger: {state: {totalQueryLimit: 1000000000}}
+            metrics: {provider: none}
+            """);
+        GoPeerSettings goPeer = GoPeerSettings.read(file, Map.of("CORE_PEER_ID", "\"peer0\""));
+        PeerConfiguration read = goPeer.configuration();
+
+        assertThat(goPeer.settings().faults()).isEmpty();
+        assertThat(goPeer.settings().warnings())
+                .map(warning -> warning.split(" ", 2)[0])
+                .containsExactlyInAnyOrder(
+                        "peer.id",
+                        "peer.gossip.bootstrap",
+                        "peer.gossip.externalEndpoint",
+                        "peer.gossip.pullInterval",
+                        "peer.deliveryclient.policy",
+                        "metrics.provider");
+        assertThat(read.settings().comm().transport().maxMessageBytes()).isEqualTo(200 << 20);
+        assertThat(read.settings().discovery().bootstrap()).containsExactly("c.example:7051");
+        assertThat(read.settings().discovery().externalEndpoint()).isEqualTo("public.example:7051");
+        assertThat(read.settings().discovery().pullInterval()).hasSeconds(4);
+        assertThat(read.settings().deliver().comparing()).isTrue();
+        assertThat(read.settings().deliver().addressOverrides()).hasSize(1);
+        assertThat(read.services().chaincode().launch().builders()).hasSize(1);
+        assertThat(read.services().chaincode().queryResults()).isEqualTo(1_000_000_000);
+        assertThat(read.node().operations().metrics()).isFalse();
+    }
+
+    @Test
+    void skipsAnOverrideWhoseCaFileIsMissingAndTakesEmptyClientFilesForUnset() throws Exception {
+        environment.put("CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES", "{from: a:1, to: b:2, caCertsFile: absent.pem}");
+        environment.put("CORE_PEER_TLS_ENABLED", "true");
+        environment.put("CORE_PEER_TLS_CERT_FILE", "tls/server.crt");
+        environment.put("CORE_PEER_TLS_KEY_FILE", "tls/server.key");
+
+        PeerConfiguration read = read(SMALLEST + "    clientCert: {file: ''}");
+
+        assertThat(read.settings().deliver().addressOverrides()).isEmpty();
+        assertThat(read.node().tls().orElseThrow().clientCertificate()).isEqualTo(folder.resolve("tls/server.crt"));
     }
 
     @Test

@@ -151,7 +151,7 @@ final class PackageCheck {
             return Finding.note(
                     packages + "; the engine responds at " + docker.get().endpoint(),
                     DOCKER,
-                    "Grapevine's Docker support has been tested only against a simulated engine.");
+                    "Grapevine has run chaincode with Docker 20.10, and with Podman 4.3 as root. Newer engines, cgroup v2, rootless Podman and Fabric's published images are untried.");
         } catch (IOException e) {
             return Finding.wrong(
                     packages + ", but the engine does not respond: " + Printable.reason(e),

@@ -96,7 +96,7 @@ class TakeoverCheckTest {
     void listsAllObstaclesAtOnce() throws Exception {
         Files.writeString(
                 coreYaml, Files.readString(coreYaml) + "  handlers: {authFilters: [{library: /opt/auth.so}]}");
-        variables.put("CORE_PEER_GOSSIP_DIALTIMEOUT", "3");
+        variables.put("CORE_PEER_GOSSIP_ENDPOINT", "peer0");
         Files.delete(folder.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp/keystore/priv_sk"));
         Files.write(data.resolve("ledgersData/chains/chains/other/blockfile_000000"), new byte[0]);
         // This database has keys, but none for the format, like the list of ledgers in Fabric v1.
@@ -109,7 +109,7 @@ class TakeoverCheckTest {
 
         assertThat(obstacles())
                 .satisfiesExactly(
-                        fault -> assertThat(fault).contains("peer.gossip.dialTimeout is '3'"),
+                        fault -> assertThat(fault).contains("peer.gossip.endpoint is 'peer0'"),
                         plugin -> assertThat(plugin).contains("/opt/auth.so"),
                         key -> assertThat(key).contains("identity or TLS files cannot be used"),
                         space -> assertThat(space).contains("Enlarge the volume"),
@@ -186,6 +186,29 @@ class TakeoverCheckTest {
 
         variables.put("CORE_VM_ENDPOINT", "unix://" + folder.resolve("absent"));
         assertThat(obstacles()).singleElement().asString().contains("the engine does not respond");
+    }
+
+    @Test
+    void notesTheEnginesThatHaveBeenTriedAndTheValuesThatWereNotMeant() throws Exception {
+        install("golang", Map.of("src/main.go", ""));
+        HttpServer engine = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        engine.createContext("/", request -> {
+            request.getResponseHeaders().add("Api-Version", "1.41");
+            request.sendResponseHeaders(200, -1);
+            request.close();
+        });
+        engine.start();
+        variables.put(
+                "CORE_VM_ENDPOINT", "tcp://127.0.0.1:" + engine.getAddress().getPort());
+        variables.put("CORE_PEER_GOSSIP_DIALTIMEOUT", "3");
+        try {
+            assertThat(new TakeoverCheck(GoPeerSettings.read(coreYaml, variables), variables).run())
+                    .noneMatch(Finding::isWrong)
+                    .anyMatch(note -> note.text().contains("Docker 20.10, and with Podman 4.3"))
+                    .anyMatch(note -> note.text().contains("peer.gossip.dialTimeout is '3'"));
+        } finally {
+            engine.stop(0);
+        }
     }
 
     @Test

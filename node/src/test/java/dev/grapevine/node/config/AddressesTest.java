@@ -1,0 +1,50 @@
+package dev.grapevine.node.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("system")
+class AddressesTest {
+    private static final String IN_A_NEW_NETWORK = """
+            exec unshare --map-root-user --net sh -ec '
+              ip link add one index 10 type veth peer name two index 11
+              ip address add 192.0.2.5/24 dev one
+              ip address add 192.0.2.6/24 dev one
+              ip address add 198.51.100.1/24 dev two
+              echo prepared
+              exec "$@"' sh "$@"
+            """;
+
+    /** Runs in the network namespace. */
+    public static void main(String[] arguments) {
+        Settings settings = new Settings(Map.of("peer.address", "0.0.0.0:7051"), Map.of(), Path.of("core.yaml"));
+        System.out.println("advertised " + Addresses.advertised(settings));
+    }
+
+    @Test
+    void advertisesTheFirstAddressOfTheFirstInterfaceAsAGoPeerDoes() throws IOException {
+        String java = System.getProperty("java.home") + "/bin/java";
+        Process process = new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        IN_A_NEW_NETWORK,
+                        "sh",
+                        java,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        getClass().getName())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+        assumeTrue(output.contains("prepared"), "this user cannot set up a network namespace: " + output);
+        assertThat(output).contains("advertised 192.0.2.5:7051");
+    }
+}
