@@ -20,7 +20,7 @@ class LauncherTest {
     Path folder;
 
     @Test
-    void findsItsFilesBehindALinkAndReadsUtf8WithoutALocale() throws Exception {
+    void findsItsFilesBehindALinkAndReadsUtf8WithoutALocaleAndHonoursTmpdir() throws Exception {
         Path home = folder.resolve("opt");
         Files.createDirectories(home.resolve("classes.jsa.tried"));
         Path java = home.resolve("runtime/bin/java");
@@ -32,11 +32,13 @@ class LauncherTest {
 
         ProcessBuilder call = new ProcessBuilder("bash", link.toString(), "peers").redirectErrorStream(true);
         call.environment().keySet().removeIf(name -> name.equals("LANG") || name.startsWith("LC_"));
+        call.environment().put("TMPDIR", "/var/my tmp");
         Process process = call.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(said)
                 .startsWith("C.UTF-8 ")
+                .contains("-Djava.io.tmpdir=/var/my tmp ", "-Djna.tmpdir=/var/my tmp ")
                 .endsWith("-jar " + home.toRealPath().resolve("grapevine.jar") + " peers\n");
     }
 }

@@ -33,7 +33,12 @@ final class ClientCommands {
     private ClientCommands() {}
 
     /** Returns what to run instead; empty if the words are no client command. */
-    static Optional<String> advice(List<String> words) {
+    static Optional<String> advice(List<String> arguments) {
+        int first = 0;
+        while (first < arguments.size() && arguments.get(first).startsWith("-")) {
+            first += arguments.get(first).equals("--logging-level") ? 2 : 1;
+        }
+        List<String> words = arguments.stream().skip(first).toList();
         if (words.isEmpty() || !GROUPS.contains(words.get(0))) {
             return Optional.empty();
         }

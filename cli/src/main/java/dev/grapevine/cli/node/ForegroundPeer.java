@@ -29,7 +29,7 @@ final class ForegroundPeer {
 
     static void run(Path coreYaml, boolean devMode, PeerService.Probes probes) {
         // This library takes long to load; another thread does that while this one reads the configuration.
-        CompletableFuture<Void> unused = CompletableFuture.runAsync(RocksLibrary::load);
+        CompletableFuture<Void> library = CompletableFuture.runAsync(RocksLibrary::load);
         LogbackLevels logging = new LogbackLevels();
         NodeCommand.activate(logging);
         Signals.dumpThreadsOnUsr1();
@@ -42,9 +42,11 @@ final class ForegroundPeer {
                 coreYaml, environment, probes == PeerService.Probes.FABRIC ? CoreYaml::readAsFabric : CoreYaml::read);
         PrometheusMeters meters = meters(configuration.node(), logging);
         NodeResources resources = NodeResources.create();
-        unused = resources.outOfMemory().thenAccept(ForegroundPeer::end);
+        CompletableFuture<Void> unused = resources.outOfMemory().thenAccept(ForegroundPeer::end);
         try {
             PeerService service = new PeerService(configuration, resources, meters, logging, probes);
+            // A peer without channels would otherwise report that it is healthy, and fail at its first join.
+            library.join();
             Termination.run(() -> start(service, configuration.node()), service::renew, service.news(), () -> {
                 if (service.cancelStart()) {
                     service.close();

@@ -39,6 +39,7 @@ class PeerProgramTest {
             node rollback -c lab -b -1   | invalid argument "-1" for "-b, --blockNumber" flag
             channel getinfo -c lab       | use 'grapevine channel info'
             lifecycle chaincode commit   | use 'grapevine chaincode deploy'
+            --logging-level info channel list | Set GRAPEVINE_GO_PEER
             lifecycle                    | Set GRAPEVINE_GO_PEER
             """)
     void failsWithStatusOneAndTheReason(String line, String reason) {

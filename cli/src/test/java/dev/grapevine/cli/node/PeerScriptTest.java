@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.node.storage.FolderFormat;
@@ -94,6 +96,11 @@ class PeerScriptTest {
         String goPeer = script("go-peer", "echo \"go $# $3\"; exit 7");
 
         assertThat(run(goPeer, "chaincode", "query", "a b")).isEqualTo("7 go 3 a b");
+        assertThat(run(goPeer, "--logging-level", "info", "channel", "list")).isEqualTo("7 go 4 channel");
+        assertThat(run(goPeer, "--logging-level=info", "channel", "list")).isEqualTo("7 go 3 list");
+        assertThat(run(goPeer, "--logging-level", "channel", "version")).startsWith("0 grapevine peer ");
+        assertThat(run(goPeer, "--logging-level")).startsWith("0 grapevine peer ");
+        assertThat(run(goPeer)).isEqualTo("0 grapevine peer");
         assertThat(run(goPeer, "node", "start")).isEqualTo("0 grapevine peer node start");
         assertThat(run("", "channel", "list")).isEqualTo("0 grapevine peer channel list");
         assertThat(run(peer.toString(), "channel", "list")).isEqualTo("0 grapevine peer channel list");
@@ -139,6 +146,20 @@ class PeerScriptTest {
             JsonNode event = new ObjectMapper().readTree(line);
             assertThat(event.fieldNames()).toIterable().contains("level", "ts", "name", "msg");
         }
+    }
+
+    @Test
+    void doesNotStartWithAnUnusableTemporaryDirectory() throws Exception {
+        MoreFiles.deleteRecursively(prepareGoPeer(Ports.free()), RecursiveDeleteOption.ALLOW_INSECURE);
+        Path absent = folder.resolve("absent");
+
+        Process process = start(
+                Map.of("FABRIC_CFG_PATH", folder.toString(), "JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + absent),
+                "node",
+                "start");
+
+        assertThat(process.waitFor()).isEqualTo(1);
+        assertThat(output()).contains("Error: the peer cannot start", "temporary directory " + absent, "set TMPDIR");
     }
 
     /** The builder sends the signal, since no other process learns of a launch as early. */

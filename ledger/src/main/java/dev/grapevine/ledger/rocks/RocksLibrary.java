@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,9 +31,18 @@ public final class RocksLibrary {
                 ChannelFolders.delete(folder);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("RocksDB's library cannot be unpacked", e);
+            throw unusableDirectory(Printable.reason(e));
+        } catch (UnsatisfiedLinkError e) {
+            throw unusableDirectory(String.valueOf(e.getMessage()));
         }
         RocksDB.loadLibrary();
         loaded = true;
+    }
+
+    private static UncheckedIOException unusableDirectory(String reason) {
+        String message = "RocksDB's native library cannot be loaded from the temporary directory "
+                + System.getProperty("java.io.tmpdir") + " (" + reason
+                + "); set TMPDIR, or Java's java.io.tmpdir, to a directory that is writable and not mounted noexec";
+        return new UncheckedIOException(message, new IOException(message));
     }
 }

@@ -148,10 +148,7 @@ public final class TakeoverCheck {
         try {
             RocksLibrary.load();
         } catch (RuntimeException | LinkageError e) {
-            findings.add(Finding.wrong(
-                    "RocksDB's native library cannot be loaded: " + Printable.reason(e),
-                    "",
-                    System.getProperty("java.io.tmpdir") + " must be writable and not mounted noexec."));
+            findings.add(Finding.wrong(Printable.reason(e), "", "The peer refuses to start until this is corrected."));
         }
         long heap = Runtime.getRuntime().maxMemory();
         if (heap < SMALL_HEAP) {
