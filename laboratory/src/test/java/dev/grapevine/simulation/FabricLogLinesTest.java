@@ -6,10 +6,20 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.MessageCrypto;
+import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.peer.replication.ChannelSettings;
+import dev.grapevine.peer.replication.ChannelTrust;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +120,77 @@ class FabricLogLinesTest {
         assertThat(lines("Do not remove bootstrap or anchor peer endpoint "
                         + peers.get(0).address() + " from membership"))
                 .hasSize(1);
+    }
+
+    @Test
+    void aNewlyAddedOrganisationIsWarnedOnceOfItsAbsenceAndOnlyItsRemovalIsAnError() {
+        ModelledChain chain = new ModelledChain(new ChannelId("simulated"));
+        SimulatedNetwork growing = new SimulatedNetwork(
+                new VirtualTime(1), new ChannelId("simulated"), chain.configuration(), listedOnlyIn(3));
+        growing.addPeers(ORG1, 1);
+        for (int block = 1; block <= 3; block++) {
+            growing.order(chain.configuration());
+        }
+        growing.run(MINUTE);
+        assertThat(lines("Applied channel configuration")).hasSize(4);
+        assertThat(lines("organisation is not in the channel")).hasSize(1);
+        assertThat(log.list).noneMatch(event -> event.getLevel().equals(Level.ERROR));
+
+        growing.order(chain.configuration());
+        growing.run(MINUTE);
+        assertThat(log.list)
+                .filteredOn(event -> event.getLevel().equals(Level.ERROR))
+                .hasSize(1);
+    }
+
+    /** Credentials of a channel that lists the organisation in one configuration block only. */
+    private static Credentials listedOnlyIn(long block) {
+        Credentials usual = new ModelledCredentials(Map.of(ORG1, List.of()));
+        return new Credentials() {
+            @Override
+            public SigningIdentity identity(MspId organisation, int number) {
+                return usual.identity(organisation, number);
+            }
+
+            @Override
+            public ChannelTrust newTrust(MspId organisation) {
+                return new ListedOnce(usual.newTrust(organisation), block);
+            }
+        };
+    }
+
+    private record ListedOnce(ChannelTrust usual, long block) implements ChannelTrust {
+        private Verdict<ChannelSettings> edit(ChannelSettings read) {
+            return Verdict.accepted(new ChannelSettings(
+                    read.channel(),
+                    read.sequence(),
+                    read.block(),
+                    read.block() == block ? read.organisations() : Map.of(new MspId("Org2MSP"), List.of()),
+                    read.orderers(),
+                    read.lyingOrderers(),
+                    false,
+                    read.tlsRoots()));
+        }
+
+        @Override
+        public MessageCrypto crypto() {
+            return usual.crypto();
+        }
+
+        @Override
+        public Verdict<ChannelSettings> open(ChannelId channel, ByteString configBlock) {
+            return usual.open(channel, configBlock).then(this::edit);
+        }
+
+        @Override
+        public Verdict<ChannelSettings> succeed(VerifiedBlock configBlock) {
+            return usual.succeed(configBlock).then(this::edit);
+        }
+
+        @Override
+        public void close(ChannelId channel) {
+            usual.close(channel);
+        }
     }
 
     private List<String> lines(String text) {

@@ -1,6 +1,7 @@
 package dev.grapevine.peer.replication;
 
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Alarm;
@@ -80,6 +81,7 @@ final class ConfigurationApplier implements ConfigurationGate {
 
     /** Everything that follows new MSPs and policies. */
     void takeEffect(ChannelSettings settings) {
+        ChannelSettings previous = inForce;
         inForce = settings;
         Scheduler scheduler = peer.ports().member().scheduler();
         // The ordering service has decided: a step that fails for an odd value keeps neither the others nor the channel
@@ -93,12 +95,28 @@ final class ConfigurationApplier implements ConfigurationGate {
                 settings.channel(),
                 settings.organisations().keySet(),
                 settings.orderers());
-        if (!settings.organisations().containsKey(peer.ports().member().self().mspId())) {
+        logAbsence(previous, settings);
+    }
+
+    /** A peer of a newly added organisation applies all older configurations, so only a removal is an error. */
+    private void logAbsence(ChannelSettings previous, ChannelSettings settings) {
+        MspId own = peer.ports().member().self().mspId();
+        if (settings.organisations().containsKey(own)) {
+            return;
+        }
+        if (previous.organisations().containsKey(own)) {
             log.error(
                     "This peer's organisation is not in the channel, so no peer there will gossip with it:"
                             + " organisation={} channel={}",
-                    peer.ports().member().self().mspId(),
+                    own,
                     settings.channel());
+        } else if (previous.block() == settings.block()) {
+            log.warn(
+                    "This peer's organisation is not in the channel as of its newest configuration block, which is"
+                            + " normal until a newly added organisation has caught up: organisation={} channel={} block={}",
+                    own,
+                    settings.channel(),
+                    settings.block());
         }
     }
 }
