@@ -100,9 +100,9 @@ public record KeyCatalogue(List<Key> entries) {
 
     /** Whether Fabric lacks this key. */
     boolean isAdded(String key) {
-        return find(YamlTree.environmentName(key))
-                .filter(known -> known.treatment() == Treatment.ADDED)
-                .isPresent();
+        return entries.stream()
+                .anyMatch(known ->
+                        known.treatment() == Treatment.ADDED && known.name().equalsIgnoreCase(key));
     }
 
     private Optional<Key> find(String variable) {

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Settings {
     private static final Logger LOG = LoggerFactory.getLogger(Settings.class);
+    private static final KeyCatalogue CATALOGUE = KeyCatalogue.load();
 
     /** Larger counts are as good as unlimited, and twice this one still fits an {@code int}. */
     private static final int LARGEST_COUNT = 1_000_000_000;
@@ -80,10 +81,9 @@ public final class Settings {
 
     /** Notes the keys that not even Fabric knows, with those that were probably meant. */
     private void noteSlips() {
-        KeyCatalogue catalogue = KeyCatalogue.load();
         List<String> slips = new ArrayList<>();
-        for (String unknown : catalogue.unknown(keys(), environment.keySet())) {
-            String meant = catalogue.probable(unknown).orElse("");
+        for (String unknown : CATALOGUE.unknown(keys(), environment.keySet())) {
+            String meant = CATALOGUE.probable(unknown).orElse("");
             if (STORAGE.contains(meant)) {
                 faults.add(unknown + " is not a known key; " + meant
                         + " was probably meant, and without it data would be stored elsewhere");
@@ -152,8 +152,7 @@ public final class Settings {
      * @param instead what applies, such as "the default"
      */
     public void tolerate(String key, Object value, String right, Object instead) {
-        if (KeyCatalogue.load().isAdded(key)
-                || (!standsIn && TLS_SWITCH.matcher(key).matches())) {
+        if (CATALOGUE.isAdded(key) || (!standsIn && TLS_SWITCH.matcher(key).matches())) {
             fault(key, value, right);
         } else {
             warnings.add(key + " is '" + value + "': " + right + ". Using " + instead + " instead");
