@@ -107,6 +107,29 @@ tests:
           - exp_labels: {job: peers, instance: a, channel: lab, severity: critical}
             exp_annotations: {summary: "a and another peer disagree about transactions in lab"}
 
+  - name: one organisation differs, then a second one, until the ledger is repaired
+    interval: 1m
+    input_series:
+      - {series: 'ledger_organisation_differs{job="peers", instance="a", channel="lab", organisation="Org2MSP"}', values: 0 1 1 0}
+      - {series: 'ledger_forked{job="peers", instance="a", channel="lab"}', values: 0 0 1 0}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: OrganisationDiffers
+        exp_alerts:
+          - exp_labels: {job: peers, instance: a, channel: lab, organisation: Org2MSP, severity: critical}
+            exp_annotations: {summary: "a and a peer of Org2MSP have different validation results in lab"}
+      - eval_time: 1m
+        alertname: LedgerForked
+      - eval_time: 2m
+        alertname: LedgerForked
+        exp_alerts:
+          - exp_labels: {job: peers, instance: a, channel: lab, severity: critical}
+            exp_annotations: {summary: "a has forked from two other organisations in lab"}
+      - eval_time: 3m
+        alertname: LedgerForked
+      - eval_time: 3m
+        alertname: OrganisationDiffers
+
   - name: one leader gets no blocks; another is catching up
     interval: 1m
     input_series:

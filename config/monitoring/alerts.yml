@@ -45,6 +45,14 @@ groups:
         expr: ledger_validation_stopped == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} only replicates {{ $labels.channel }}; its log says why"}
+      - alert: LedgerForked
+        expr: ledger_forked == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has forked from two other organisations in {{ $labels.channel }}"}
+      - alert: OrganisationDiffers
+        expr: ledger_organisation_differs == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} and a peer of {{ $labels.organisation }} have different validation results in {{ $labels.channel }}"}
       - alert: VerdictsDiffer
         expr: ledger_verdict_differences > 0
         labels: {severity: critical}

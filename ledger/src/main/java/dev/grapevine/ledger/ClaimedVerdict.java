@@ -6,6 +6,7 @@ import dev.grapevine.proto.Hex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -31,6 +32,60 @@ public record ClaimedVerdict(ByteString codes, ByteString commitHash) {
                 hash.startsWith(HASH_HEADER) ? hash.substring(HASH_HEADER.size()) : ByteString.EMPTY);
     }
 
+    /** Whether a block has a validation code for each transaction. Blocks from an orderer, or that await their validation, have not. */
+    public static boolean isValidated(Block block) {
+        ByteString codes = of(block).codes();
+        return !codes.isEmpty()
+                && codes.size() == block.getData().getDataCount()
+                && IntStream.range(0, codes.size())
+                        .noneMatch(index ->
+                                Byte.toUnsignedInt(codes.byteAt(index)) == TxValidationCode.NOT_VALIDATED_VALUE);
+    }
+
+    /** Whether the codes are equal, apart from those that Go peers choose at random. The transaction is invalid with either of those. */
+    public boolean hasEquivalentCodes(ClaimedVerdict other) {
+        return codes.size() == other.codes.size()
+                && realDifferences(other).findAny().isEmpty();
+    }
+
+    /** Describes the first code that is not {@linkplain #hasEquivalentCodes equivalent}, with the names of the two peers. */
+    public String firstDifferentCode(ClaimedVerdict other, String here, String there) {
+        return realDifferences(other)
+                .mapToObj(index -> describe(index, other, here, there))
+                .findFirst()
+                .orElse("the numbers of validation codes differ");
+    }
+
+    /** Describes every code that differs, with the names of the two peers. */
+    public List<String> differentCodes(ClaimedVerdict other, String here, String there) {
+        return differentIndexes(other)
+                .mapToObj(index -> describe(index, other, here, there))
+                .toList();
+    }
+
+    private IntStream differentIndexes(ClaimedVerdict other) {
+        return IntStream.range(0, Math.min(codes.size(), other.codes.size()))
+                .filter(index -> code(index) != other.code(index));
+    }
+
+    private IntStream realDifferences(ClaimedVerdict other) {
+        return differentIndexes(other).filter(index -> !isByChance(code(index), other.code(index)));
+    }
+
+    private String describe(int index, ClaimedVerdict other, String here, String there) {
+        return "transaction " + index + " is " + name(code(index)) + " at " + here + " and " + name(other.code(index))
+                + " at " + there + (isByChance(code(index), other.code(index)) ? BY_CHANCE : "");
+    }
+
+    private int code(int index) {
+        return Byte.toUnsignedInt(codes.byteAt(index));
+    }
+
+    private static String name(int code) {
+        TxValidationCode known = TxValidationCode.forNumber(code);
+        return known == null ? "code " + code : known.name();
+    }
+
     private static boolean isByChance(int one, int other) {
         return Set.of(one, other)
                 .equals(Set.of(
@@ -53,7 +108,7 @@ public record ClaimedVerdict(ByteString codes, ByteString commitHash) {
         return differences(new ClaimedVerdict(own.codes(), own.commitHash()));
     }
 
-    /** The differences between this claim and another. */
+    /** The differences between this claim and another. Either may lack a commit hash, as ledgers from before Fabric v1.4.2 do. */
     public List<String> differences(ClaimedVerdict other) {
         List<String> differences = new ArrayList<>();
         for (int index = 0; index < Math.min(codes.size(), other.codes().size()); index++) {
@@ -64,7 +119,7 @@ public record ClaimedVerdict(ByteString codes, ByteString commitHash) {
                         + (isByChance(found, claimed) ? BY_CHANCE : ""));
             }
         }
-        if (!commitHash.isEmpty() && !commitHash.equals(other.commitHash())) {
+        if (!commitHash.isEmpty() && !other.commitHash().isEmpty() && !commitHash.equals(other.commitHash())) {
             differences.add("the commit hash is " + Hex.of(other.commitHash()) + ", not " + Hex.of(commitHash));
         }
         return differences;

@@ -13,6 +13,7 @@ import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.node.NodeResources;
+import dev.grapevine.peer.agreement.DisagreementFile;
 import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.JoinedChannel;
@@ -22,6 +23,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.AccessControl;
@@ -276,8 +278,10 @@ final class NodeChannels implements ChannelAdministration {
             return Verdict.rejected(settings.rejection());
         }
         ServedChannel served = new ServedChannel(ledger, services, trust.crypto(), access);
+        DisagreementFile disagreements =
+                DisagreementFile.in(options.node().storage().resolve("ledgers").resolve(channel.name()));
         calls.await(
-                () -> node.join(settings.value(), ledger, ledger.privateData().orElseThrow()));
+                () -> node.join(settings.value(), ledger, ledger.privateData().orElseThrow(), disagreements));
         Runnable unusedUntilClosed =
                 ledger.onChange(() -> node.channel(channel).ifPresent(JoinedChannel::announceFirstBlock));
         open.add(served);
@@ -331,6 +335,12 @@ final class NodeChannels implements ChannelAdministration {
     @Override
     public CompletableFuture<Optional<CatchUpProgress>> catchUp(ChannelId channel) {
         return calls.ask(() -> node.channel(channel).flatMap(JoinedChannel::catchUp));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ChannelAgreement>> agreement(ChannelId channel) {
+        return calls.ask(
+                () -> node.channel(channel).map(joined -> joined.agreement().report()));
     }
 
     @Override

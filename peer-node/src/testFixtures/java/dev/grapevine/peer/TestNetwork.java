@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.HeaderType;
@@ -59,13 +60,21 @@ public final class TestNetwork implements AutoCloseable {
 
     /** Org1 is in the channel, Org2 is not. */
     public TestNetwork(Path folder) throws IOException {
+        this(folder, List.of());
+    }
+
+    /** The channel has further organisations, which find each other through the anchor peers of Org1. */
+    TestNetwork(Path folder, List<TestOrganisation> others, String... anchors) throws IOException {
         this.folder = folder;
         org1 = TestOrganisation.peers("Org1", PEERS, folder);
         org2 = TestOrganisation.peers("Org2", 1, folder);
         ordering = TestOrganisation.orderers(folder);
         ordererAddress = freeAddress();
-        genesis = genesis(CHANNEL, List.of(org1.asPeers()));
-        orderer = startOrderer();
+        genesis = genesis(
+                CHANNEL,
+                Stream.concat(Stream.of(org1.asPeers(anchors)), others.stream().map(TestOrganisation::asPeers))
+                        .toList());
+        orderer = startOrderer(others);
         toOrderer = NettyChannelBuilder.forTarget(ordererAddress)
                 .sslContext(GrpcSslContexts.forClient()
                         .keyManager(TestOrganisation.tls(user()).keyManager())
@@ -81,10 +90,11 @@ public final class TestNetwork implements AutoCloseable {
                         .withBatch(ONE_EACH));
     }
 
-    private OrdererServer startOrderer() throws IOException {
+    private OrdererServer startOrderer(List<TestOrganisation> others) throws IOException {
         MemberMaterial node = ordering.material().nodes().get(0);
         List<X509Certificate> clientRoots = new ArrayList<>(org1.tlsRoots());
         clientRoots.addAll(org2.tlsRoots());
+        others.forEach(other -> clientRoots.addAll(other.tlsRoots()));
         DevelopmentOrderer service = DevelopmentOrderer.open(
                 folder.resolve("orderer"), ordering.identity(node), SignatureProvider.fastest());
         service.join(genesis);

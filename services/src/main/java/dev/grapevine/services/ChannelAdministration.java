@@ -2,6 +2,7 @@ package dev.grapevine.services;
 
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.state.CatchUpProgress;
 import java.nio.file.Path;
@@ -19,6 +20,11 @@ public interface ChannelAdministration {
 
     /** How far catching up has come in a channel. Empty unless this peer is far behind the others. */
     CompletableFuture<Optional<CatchUpProgress>> catchUp(ChannelId channel);
+
+    /** How this peer's validation results compare with other peers'. Empty if the channel is not joined, or nothing is compared. */
+    default CompletableFuture<Optional<ChannelAgreement>> agreement(ChannelId channel) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
 
     /**
      * The private data that a channel lacks. Empty if private data is switched off.

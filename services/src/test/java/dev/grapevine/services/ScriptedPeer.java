@@ -14,6 +14,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.endorser.EndorserSettings;
@@ -92,6 +93,12 @@ public final class ScriptedPeer implements ChannelAdministration, AccessControl,
     public CompletableFuture<Optional<Leadership>> leadership(ChannelId channel) {
         return CompletableFuture.completedFuture(
                 Optional.of(new Leadership(new MspId("Org1MSP"), Optional.of(LEADER), false)));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ChannelAgreement>> agreement(ChannelId channel) {
+        return CompletableFuture.completedFuture(Optional.of(
+                ChannelAgreement.newBuilder().setFork("B and C agree").build()));
     }
 
     @Override

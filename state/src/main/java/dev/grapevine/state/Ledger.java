@@ -19,6 +19,11 @@ public interface Ledger {
         return 0;
     }
 
+    /** The number of blocks that have been validated. It is below the height during a rebuild or a takeover. */
+    default long validatedHeight() {
+        return height();
+    }
+
     /** Hash of the last durably stored block's header; empty for an empty chain. */
     ByteString lastHash();
 

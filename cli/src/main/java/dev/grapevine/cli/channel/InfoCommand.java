@@ -1,5 +1,6 @@
 package dev.grapevine.cli.channel;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.AdminClient;
@@ -7,7 +8,9 @@ import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.admin.CatchUp;
+import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.OrganisationAgreement;
 import java.util.StringJoiner;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import picocli.CommandLine.Command;
@@ -18,7 +21,8 @@ import picocli.CommandLine.Mixin;
         name = "info",
         description = {
             "Show a peer's ledger height and the hashes of its last two blocks.",
-            "If the peer is catching up or still validating stored blocks, also show the progress."
+            "If the peer is catching up or still validating stored blocks, also show the progress.",
+            "Members of a Grapevine peer's organisation also see which organisations agree with its validation results."
         },
         mixinStandardHelpOptions = true)
 final class InfoCommand implements Runnable {
@@ -67,6 +71,30 @@ final class InfoCommand implements Runnable {
         if (status.getValidatedHeight() < status.getHeight()) {
             String blocks = Long.toUnsignedString(status.getValidatedHeight());
             line("validated", blocks + " blocks; " + (obstacle.isEmpty() ? "in progress" : obstacle));
+        }
+        if (status.hasAgreement()) {
+            add(status.getAgreement());
+        }
+    }
+
+    private void add(ChannelAgreement agreement) {
+        json.put("fork", agreement.getFork());
+        if (!agreement.getFork().isEmpty()) {
+            line("FORKED", agreement.getFork());
+        }
+        ArrayNode organisations = json.putArray("agreement");
+        for (OrganisationAgreement organisation : agreement.getOrganisationsList()) {
+            line(
+                    organisations.isEmpty() ? "other peers" : "",
+                    organisation.getMspId() + " " + organisation.getDescription());
+            ObjectNode details = organisations
+                    .addObject()
+                    .put("organisation", organisation.getMspId())
+                    .put("result", organisation.getResult().name());
+            if (organisation.getResult() != OrganisationAgreement.Result.NOT_COMPARED) {
+                details.put("block", organisation.getBlock()).put("peer", organisation.getPeer());
+            }
+            details.put("description", organisation.getDescription());
         }
     }
 

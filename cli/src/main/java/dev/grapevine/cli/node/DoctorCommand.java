@@ -83,10 +83,14 @@ public final class DoctorCommand implements Callable<Integer> {
         // Before the calls that follow, of which the peer may refuse some.
         List<Finding> ofPeer = OperationsAnswers.findings(configuration.operations());
         List<Finding> findings = new ArrayList<>(Doctor.examine(configuration, resources, Clock.systemUTC()));
-        findings.addAll(ofPeer);
-        if (isWell(findings)) {
-            findings.addAll(RunningPeer.of(configuration).findings());
-        }
+        // A failed health check, such as a fork, is no reason to leave out the peer's channels.
+        List<Finding> ofChannels =
+                isWell(findings) ? RunningPeer.of(configuration).findings() : List.of();
+        ofPeer.stream()
+                .filter(finding ->
+                        ofChannels.stream().noneMatch(other -> finding.what().startsWith(other.what())))
+                .forEach(findings::add);
+        findings.addAll(ofChannels);
         return findings;
     }
 

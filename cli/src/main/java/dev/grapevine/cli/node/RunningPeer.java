@@ -12,8 +12,11 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.peer.health.PeerHealth;
 import dev.grapevine.proto.admin.ChaincodeStatus;
+import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.OrganisationAgreement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,6 +44,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
                         .ifPresent(status -> {
                             findings.add(channel(channel, status));
+                            findings.addAll(agreement(channel, status.getAgreement()));
                             status.getChaincodesList()
                                     .forEach(chaincode -> findings.add(chaincode(channel, chaincode)));
                         });
@@ -50,6 +54,30 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
             }
         } catch (CommandFailure e) {
             findings.add(Finding.note("the peer does not report its channels: " + e.getMessage(), "", ""));
+        }
+        return findings;
+    }
+
+    static List<Finding> agreement(String channel, ChannelAgreement agreement) {
+        List<Finding> findings = new ArrayList<>();
+        if (!agreement.getFork().isEmpty()) {
+            findings.add(Finding.wrong(
+                    "channel " + channel + " has forked: " + agreement.getFork(), "", PeerHealth.FORK_REMEDY));
+        }
+        for (OrganisationAgreement organisation : agreement.getOrganisationsList()) {
+            String what = "channel " + channel + ": " + organisation.getMspId() + " " + organisation.getDescription();
+            findings.add(
+                    switch (organisation.getResult()) {
+                        case SAME_COMMIT_HASH -> Finding.good(what);
+                        case DIFFERENT ->
+                            Finding.wrong(
+                                    what,
+                                    "",
+                                    agreement.getFork().isEmpty()
+                                            ? "Either peer may be wrong. Compare both with a third organisation's peer, using 'grapevine ledger compare'."
+                                            : "");
+                        default -> Finding.note(what, "", "");
+                    });
         }
         return findings;
     }

@@ -109,18 +109,19 @@ final class FakeEndorser extends EndorserGrpc.EndorserImplBase {
             throw new AssertionError("block " + number + " is not here");
         }
         boolean different = Long.compareUnsigned(number, node.differentFrom) >= 0;
+        int code = number >= node.validatedHeight ? 254 : different || number == node.differentAt ? 11 : 0;
+        ByteString hash =
+                node.commitHashes ? Sha256.of(ByteString.copyFromUtf8(number + " " + different)) : ByteString.EMPTY;
         return Block.newBuilder()
                 .setHeader(BlockHeader.newBuilder().setNumber(number))
                 .setData(BlockData.newBuilder().addData(BLUE))
                 .setMetadata(BlockMetadata.newBuilder()
                         .addMetadata(ByteString.EMPTY)
                         .addMetadata(ByteString.EMPTY)
-                        .addMetadata(ByteString.copyFrom(new byte[] {(byte) (different ? 11 : 0)}))
+                        .addMetadata(ByteString.copyFrom(new byte[] {(byte) code}))
                         .addMetadata(ByteString.EMPTY)
-                        .addMetadata(Metadata.newBuilder()
-                                .setValue(Sha256.of(ByteString.copyFromUtf8(number + " " + different)))
-                                .build()
-                                .toByteString()))
+                        .addMetadata(
+                                Metadata.newBuilder().setValue(hash).build().toByteString()))
                 .build()
                 .toByteString();
     }

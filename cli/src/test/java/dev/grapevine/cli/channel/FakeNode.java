@@ -10,6 +10,7 @@ import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.AdminResponse;
 import dev.grapevine.proto.admin.ChallengeRequest;
 import dev.grapevine.proto.admin.ChallengeResponse;
+import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.MemberWord;
 import dev.grapevine.proto.admin.SharedMapUse;
@@ -59,6 +60,14 @@ final class FakeNode implements AutoCloseable {
     volatile int batch = 1;
 
     volatile long differentFrom = Long.MAX_VALUE;
+    /** The only block with another validation code. */
+    volatile long differentAt = -1;
+    /** False for a ledger that began before Fabric v1.4.2. */
+    volatile boolean commitHashes = true;
+    /** The first block that it has not validated. */
+    volatile long validatedHeight = Long.MAX_VALUE;
+
+    volatile ChannelAgreement agreement = ChannelAgreement.getDefaultInstance();
     /** Number of its first block: later ones are behind a snapshot. */
     volatile long first;
 
@@ -205,6 +214,7 @@ final class FakeNode implements AutoCloseable {
                     client,
                     ChannelStatusResponse.newBuilder()
                             .setMspId("Org1MSP")
+                            .setAgreement(agreement)
                             .setLeader(PkiId.of(identity("peer1")).bytes())
                             .build());
         }

@@ -3,6 +3,8 @@ package dev.grapevine.cli.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.proto.admin.ChannelAgreement;
+import dev.grapevine.proto.admin.OrganisationAgreement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -268,6 +270,61 @@ class NodeCommandsTest {
             assertThat(run.json().at("/differences/0").asText())
                     .contains("transaction 0 is VALID", "MVCC_READ_CONFLICT");
         }
+    }
+
+    @Test
+    void comparesTheCodesOfEveryBlockIfALedgerHasNoCommitHashes() throws IOException {
+        try (FakeNode other = new FakeNode()) {
+            other.commitHashes = false;
+            CommandRun equal = run("ledger", "compare", "-c", "lab", "--with", other.address());
+            assertThat(equal.exitCode()).as(equal.err()).isZero();
+            assertThat(equal.out()).contains("equal validation codes in blocks 0 to 6; the writes were not compared");
+            other.differentAt = 2;
+
+            CommandRun run = run("ledger", "compare", "-c", "lab", "--with", other.address(), "--json");
+
+            assertThat(run.exitCode()).isEqualTo(1);
+            assertThat(run.json().get("compared").asText()).isEqualTo("validation_codes");
+            assertThat(run.json().get("first_difference").asLong()).isEqualTo(2);
+            assertThat(run("ledger", "compare", "-c", "lab", "--with", other.address(), "--codes-from", "3")
+                            .out())
+                    .contains("equal validation codes in blocks 3 to 6");
+        }
+    }
+
+    @Test
+    void refusesToCompareBlocksThatAreNotValidatedOrDoNotExist() throws IOException {
+        try (FakeNode other = new FakeNode()) {
+            other.validatedHeight = 4;
+
+            assertThat(run("ledger", "compare", "-c", "lab", "--with", other.address())
+                            .err())
+                    .contains(other.address() + " has no validation codes for block 6");
+            assertThat(run("ledger", "compare", "-c", "lab", "--with", other.address(), "--codes-from", "7")
+                            .err())
+                    .contains("--codes-from 7 is beyond block 6");
+        }
+    }
+
+    @Test
+    void showsWhichOrganisationsAgree() {
+        node.agreement = ChannelAgreement.newBuilder()
+                .addOrganisations(
+                        OrganisationAgreement.newBuilder().setMspId("Org1MSP").setDescription("is not compared yet"))
+                .addOrganisations(OrganisationAgreement.newBuilder()
+                        .setMspId("Org2MSP")
+                        .setResult(OrganisationAgreement.Result.SAME_COMMIT_HASH)
+                        .setBlock(6)
+                        .setDescription("agrees up to block 6"))
+                .build();
+
+        assertThat(run("channel", "info", "-c", "lab").out())
+                .contains("other peers    Org1MSP is not compared yet", "               Org2MSP agrees up to block 6")
+                .doesNotContain("FORKED");
+        CommandRun run = run("channel", "info", "-c", "lab", "--json");
+        assertThat(run.json().at("/agreement/0").has("block")).isFalse();
+        assertThat(run.json().at("/agreement/1/result").asText()).isEqualTo("SAME_COMMIT_HASH");
+        assertThat(run.json().at("/agreement/1/block").asLong()).isEqualTo(6);
     }
 
     @Test

@@ -223,6 +223,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     }
 
     /** Number of blocks that have been validated: all of them, but for moments, unless there is an {@link #obstacle} or a rebuild. */
+    @Override
     public long validatedHeight() {
         return validation == null ? 0 : validation.validatedHeight();
     }

@@ -38,7 +38,16 @@ final class Help {
                     "Blocks whose sender had other validation codes or another commit hash."),
             Map.entry(
                     "ledger_peer_verdict_differences",
-                    "Sampled blocks for which this peer of another organisation had other validation results."),
+                    "Comparisons after which this other peer had other validation results."),
+            Map.entry(
+                    "ledger_agreed_height",
+                    "Height at which a peer of the organisation last had the same validation results."),
+            Map.entry(
+                    "ledger_organisation_differs",
+                    "1 while a peer of the organisation has other validation results, else 0."),
+            Map.entry(
+                    "ledger_forked",
+                    "1 while two other organisations agree with each other and not with this peer, else 0."),
             Map.entry("ledger_appended_bytes", "Bytes of blocks written."),
             Map.entry("privdata_transient_bytes", "Size of the transient store in bytes."),
             Map.entry("privdata_refused", "Private data that was received and refused, by reason."),

@@ -7,6 +7,12 @@ import java.util.Optional;
  * The facts by which the health of a joined channel is judged.
  *
  * @param halted why the channel commits nothing more; empty while it commits
+ * @param fork which other organisations agree with each other and not with this peer; empty unless there are at least two
  * @param maintenance whether its ordering service is in maintenance mode
  */
-public record ChannelFacts(ChannelId channel, Optional<String> halted, boolean maintenance, ChannelProgress progress) {}
+public record ChannelFacts(
+        ChannelId channel,
+        Optional<String> halted,
+        Optional<String> fork,
+        boolean maintenance,
+        ChannelProgress progress) {}

@@ -50,6 +50,7 @@ public final class HealthWatch {
                 .map(channel -> new ChannelFacts(
                         channel.id(),
                         channel.haltReason(),
+                        channel.agreement().fork(),
                         channel.settings().maintenance(),
                         progress.getOrDefault(channel.id(), ChannelProgress.NONE)))
                 .toList();

@@ -9,6 +9,11 @@ import java.util.stream.Stream;
 
 /** The health checks for an operator. */
 public final class PeerHealth {
+    /** What to do about a fork; {@code doctor} gives the same advice. */
+    public static final String FORK_REMEDY =
+            "Do not let clients use this peer. Run 'grapevine ledger rebuild', or join again from"
+                    + " another organisation's snapshot, and report the difference as a bug.";
+
     private PeerHealth() {}
 
     /**
@@ -34,6 +39,11 @@ public final class PeerHealth {
                                 faults.unwritable(),
                                 "cannot be written: ",
                                 "This peer resumes writing by itself within seconds once the disk works again."),
+                        channels.stream()
+                                .flatMap(channel -> channel
+                                        .fork()
+                                        .map(fork -> failed(channel.channel(), "has forked: " + fork, FORK_REMEDY))
+                                        .stream()),
                         channels.stream().flatMap(channel -> judge(channel).stream()))
                 .flatMap(failures -> failures)
                 .toList();

@@ -19,6 +19,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.admin.MissingCollection;
+import dev.grapevine.proto.admin.OrganisationAgreement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -36,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,12 +148,29 @@ public final class NetworkPage implements Page {
             }
             json.writeEndArray();
             writeArray(json, "missing_private_data", channel.missing().stream().map(NetworkPage::missing));
+            json.writeStringField("fork", channel.agreement().getFork());
+            writeArray(
+                    json,
+                    "agreement",
+                    channel.agreement().getOrganisationsList().stream().map(NetworkPage::agreement));
             writeNumbers(json, "handed_on", channel.handedOn(), PkiId::hex);
             json.writeArrayFieldStart("blocks");
             for (String block : blocks) {
                 json.writeRawValue(block);
             }
             json.writeEndArray();
+        };
+    }
+
+    private static JsonObject agreement(OrganisationAgreement organisation) {
+        return json -> {
+            json.writeStringField("organisation", organisation.getMspId());
+            json.writeStringField("result", organisation.getResult().name());
+            if (organisation.getResult() != OrganisationAgreement.Result.NOT_COMPARED) {
+                writeUnsigned(json, "block", organisation.getBlock());
+                json.writeStringField("peer", organisation.getPeer());
+            }
+            json.writeStringField("description", organisation.getDescription());
         };
     }
 
@@ -198,7 +217,8 @@ public final class NetworkPage implements Page {
                     break;
                 }
                 text = block(block.get(), channel.origins().get(number)).text();
-                if (block.get().commitHash().isEmpty()) {
+                if (block.get().transactions().stream()
+                        .anyMatch(transaction -> transaction.code() == TxValidationCode.NOT_VALIDATED)) {
                     blocks.add(text);
                     continue;
                 }

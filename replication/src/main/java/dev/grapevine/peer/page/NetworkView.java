@@ -10,6 +10,7 @@ import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.MissingCollection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,6 +57,7 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
      * @param origins who has brought the newest blocks, by their numbers
      * @param handedOn the newest block that this peer has handed to each other one
      * @param missing the collections that lack private data
+     * @param agreement how this peer's validation results compare with other peers'
      */
     public record Channel(
             ChannelId id,
@@ -67,7 +69,8 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
             List<PkiId> gone,
             Map<Long, BlockOrigin> origins,
             Map<PkiId, Long> handedOn,
-            List<MissingCollection> missing) {
+            List<MissingCollection> missing,
+            ChannelAgreement agreement) {
         public Channel {
             heights = Map.copyOf(heights);
             gone = List.copyOf(gone);
@@ -121,6 +124,7 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
                         .toList(),
                 joined.origins(),
                 joined.handedOn(),
-                joined.privateData().map(PrivateDataExchange::missing).orElse(List.of()));
+                joined.privateData().map(PrivateDataExchange::missing).orElse(List.of()),
+                joined.agreement().report());
     }
 }

@@ -52,13 +52,6 @@ record ChannelNeighbours(
         channel.send(message, peer);
     }
 
-    /** The name of a peer for operators: its organisation and address. */
-    String name(PkiId peer) {
-        return channel.peer(peer)
-                .map(known -> known.organisation() + " " + known.member().preferredEndpoint())
-                .orElseGet(peer::toString);
-    }
-
     private boolean isOurs(ChannelPeer peer) {
         return peer.organisation().equals(ownOrganisation);
     }

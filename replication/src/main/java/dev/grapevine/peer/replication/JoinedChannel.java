@@ -9,6 +9,9 @@ import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.Election;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.node.MemberPorts;
+import dev.grapevine.peer.agreement.AgreementPorts;
+import dev.grapevine.peer.agreement.AgreementWatch;
+import dev.grapevine.peer.agreement.DisagreementFile;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
@@ -52,7 +55,7 @@ public final class JoinedChannel {
     private final BlockPipeline blocks;
     private final StateTransfer state;
     private final Optional<PrivateDataWiring> privateData;
-    private final VerdictComparison verdicts;
+    private final AgreementWatch agreement;
     private final DeliverClient deliver;
     private final Election election;
     private final LeaderWatch leaderWatch;
@@ -63,7 +66,12 @@ public final class JoinedChannel {
     private final Listeners<ChannelSettings> configurations = new Listeners<>();
     private boolean left;
 
-    JoinedChannel(PeerNode peer, ChannelSettings opened, Ledger ledger, @Nullable PrivateLedger privateLedger) {
+    JoinedChannel(
+            PeerNode peer,
+            ChannelSettings opened,
+            Ledger ledger,
+            @Nullable PrivateLedger privateLedger,
+            DisagreementFile disagreements) {
         MemberPorts ports = peer.ports().member();
         this.scheduler = ports.scheduler();
         this.id = opened.channel();
@@ -93,7 +101,19 @@ public final class JoinedChannel {
                 neighbours,
                 privateData.<BlockAttachments>map(wiring -> wiring).orElse(BlockAttachments.NONE),
                 !peer.settings().election().orgLeader());
-        this.verdicts = new VerdictComparison(context, ports.workers(), ledger, neighbours, neighbours::name);
+        this.agreement = new AgreementWatch(
+                new AgreementPorts(
+                        id,
+                        ports.self().mspId(),
+                        scheduler,
+                        ports.workers(),
+                        ports.meters(),
+                        ledger,
+                        () -> settings().organisations().keySet(),
+                        gossip::peers,
+                        gossip::send),
+                disagreements,
+                peer.settings().gossip().publishStateInfoInterval());
         this.deliver = new DeliverClient(
                 id,
                 peer.settings().deliver(),
@@ -189,7 +209,7 @@ public final class JoinedChannel {
 
     private void onStateMessage(ReceivedMessage received) {
         PkiId sender = received.sender().pkiId();
-        if (!verdicts.takes(sender, received.message().message())) {
+        if (!agreement.handle(sender, received.message().message())) {
             state.handle(sender, received.message(), received::respond);
         }
     }
@@ -202,12 +222,12 @@ public final class JoinedChannel {
         privateData().ifPresent(PrivateDataExchange::start);
         election.start();
         leaderWatch.start();
-        verdicts.start();
+        agreement.start();
         log.info("Joined channel: channel={} height={}", id, ledger.height());
     }
 
     void stop() {
-        verdicts.stop();
+        agreement.stop();
         leaderWatch.stop();
         election.stop();
         deliver.stop();
@@ -331,6 +351,11 @@ public final class JoinedChannel {
     /** The progress of catching up, while this peer is far behind. */
     public Optional<CatchUpProgress> catchUp() {
         return state.catchUp();
+    }
+
+    /** The comparisons of this peer's validation results with other peers'. */
+    public AgreementWatch agreement() {
+        return agreement;
     }
 
     public boolean hasLeft() {

@@ -7,6 +7,7 @@ import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.node.Member;
+import dev.grapevine.peer.agreement.DisagreementFile;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.SharedBytes;
@@ -137,11 +138,20 @@ public final class PeerNode extends Member {
      * @param privateData that of the ledger; null if the ledger keeps none
      */
     public JoinedChannel join(ChannelSettings opened, Ledger ledger, @Nullable PrivateLedger privateData) {
+        return join(opened, ledger, privateData, DisagreementFile.none());
+    }
+
+    /** Begins to replicate a channel whose disagreements with other peers are kept over a restart. */
+    public JoinedChannel join(
+            ChannelSettings opened,
+            Ledger ledger,
+            @Nullable PrivateLedger privateData,
+            DisagreementFile disagreements) {
         if (channel(opened.channel()).isPresent()) {
             throw new IllegalStateException("channel " + opened.channel() + " is joined already");
         }
-        JoinedChannel channel =
-                new JoinedChannel(this, opened, ledger, settings.privateData().enabled() ? privateData : null);
+        JoinedChannel channel = new JoinedChannel(
+                this, opened, ledger, settings.privateData().enabled() ? privateData : null, disagreements);
         channels.put(opened.channel(), channel);
         if (running) {
             begin(channel);

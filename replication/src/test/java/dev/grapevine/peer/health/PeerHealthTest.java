@@ -16,7 +16,8 @@ class PeerHealthTest {
     private static final ChannelProgress SLOW = new ChannelProgress(50, 9000, 0, 80, 30, 500);
 
     private static List<FailedCheck> channel(Optional<String> halted, ChannelProgress progress) {
-        return PeerHealth.judge(ChannelFaults.NONE, List.of(new ChannelFacts(LAB, halted, false, progress)));
+        return PeerHealth.judge(
+                ChannelFaults.NONE, List.of(new ChannelFacts(LAB, halted, Optional.empty(), false, progress)));
     }
 
     private static FailedCheck only(List<FailedCheck> failures) {
@@ -56,7 +57,7 @@ class PeerHealthTest {
 
     @Test
     void saysThatTheOrderingServiceIsInMaintenanceMode() {
-        ChannelFacts maintained = new ChannelFacts(LAB, Optional.empty(), true, STILL);
+        ChannelFacts maintained = new ChannelFacts(LAB, Optional.empty(), Optional.empty(), true, STILL);
 
         assertThat(only(PeerHealth.judge(ChannelFaults.NONE, List.of(maintained)))
                         .reason())

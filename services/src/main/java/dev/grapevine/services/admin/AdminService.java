@@ -195,7 +195,15 @@ public final class AdminService extends MemberAdmin {
                                                 .anyMatch(peer -> peer.signed()
                                                         .getIdentity()
                                                         .equals(caller)))
-                                        .build())));
+                                        .build())))
+                // The comparisons name internal addresses, which other organisations must not learn.
+                .thenCombine(
+                        administration.agreement(id),
+                        (status, agreement) -> agreement
+                                .filter(any -> ours)
+                                .map(known ->
+                                        status.toBuilder().setAgreement(known).build())
+                                .orElse(status));
     }
 
     /** Which channels we are in is told to our own members only. */

@@ -295,6 +295,16 @@ class AdminServiceTest {
     }
 
     @Test
+    void onlyTheOwnOrganisationIsToldWhoAgrees() {
+        assertThat(status(statusRequest("member", RecordedLedger.NAME))
+                        .getAgreement()
+                        .getFork())
+                .isEqualTo("B and C agree");
+        assertThat(status(statusRequest("foreigner", RecordedLedger.NAME)).hasAgreement())
+                .isFalse();
+    }
+
+    @Test
     void aReaderIsToldHowCatchingUpGoes() {
         ledger.peer.catchUp = Optional.of(new CatchUpProgress(1, 2001, 500, 5e6));
 

@@ -1,0 +1,106 @@
+package dev.grapevine.peer;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.peer.TestNetwork.CHANNEL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.ValidationResult;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.node.TestOrganisation;
+import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.admin.OrganisationAgreement;
+import dev.grapevine.proto.admin.OrganisationAgreement.Result;
+import java.nio.file.Path;
+import java.util.List;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole peers of three organisations, one of which has a wrong validation code in its ledger. */
+@Tag("system")
+class ForkedPeerTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aWrongValidationCodeMakesAPeerUnreadyUntilItsLedgerIsRebuilt() throws Exception {
+        String anchor = TestNetwork.freeAddress();
+        List<TestOrganisation> others =
+                List.of(TestOrganisation.peers("Org3", 1, folder), TestOrganisation.peers("Org4", 1, folder));
+        try (TestNetwork network = new TestNetwork(folder, others, anchor)) {
+            PeerOptions options = network.options(0, TestNetwork.freeAddress());
+            GossipPeer healthy = network.start(options);
+            healthy.join(network.genesis).join().value();
+            network.submit("first");
+            network.submit("second");
+            eventually(() -> assertThat(healthy.ledger(CHANNEL).height()).isEqualTo(3));
+            healthy.stop().join();
+            plantValidCodeInBlockOne(options.node().storage());
+
+            GossipPeer forked = network.start(network.options(0, anchor));
+            GossipPeer third = join(network, others.get(0));
+            eventually(() -> assertThat(results(forked))
+                    .containsExactly(Result.NOT_COMPARED, Result.DIFFERENT, Result.NOT_COMPARED));
+            assertThat(forked.health().join())
+                    .as("beside one other organisation")
+                    .isEmpty();
+            GossipPeer fourth = join(network, others.get(1));
+
+            eventually(() -> assertThat(forked.health().join())
+                    .extracting(FailedCheck::reason)
+                    .singleElement()
+                    .asString()
+                    .startsWith(
+                            "has forked: Org3MSP and Org4MSP agree with each other and differ from this peer from block 1 on:"
+                                    + " transaction 0 is VALID at this peer"));
+            assertThat(third.health().join()).isEmpty();
+            assertThat(fourth.health().join()).isEmpty();
+
+            forked.parts()
+                    .channels()
+                    .open()
+                    .find(CHANNEL)
+                    .orElseThrow()
+                    .ledger()
+                    .rebuild(0);
+
+            eventually(() -> assertThat(results(forked))
+                    .containsExactly(Result.NOT_COMPARED, Result.SAME_COMMIT_HASH, Result.SAME_COMMIT_HASH));
+            assertThat(forked.health().join()).isEmpty();
+        }
+    }
+
+    private static GossipPeer join(TestNetwork network, TestOrganisation organisation) throws Exception {
+        GossipPeer peer = network.start(
+                network.options(organisation, organisation.material().nodes().get(0), TestNetwork.freeAddress()));
+        peer.join(network.genesis).join().value();
+        return peer;
+    }
+
+    /** Stores what a faulty validator would have stored: a wrong code, and other commit hashes from that block on. */
+    private static void plantValidCodeInBlockOne(Path storage) {
+        try (BlockStore store = BlockStore.open(CHANNEL, storage.resolve("ledgers/" + CHANNEL + "/chain"))) {
+            plant(store, 1, TxValidationCode.VALID);
+            plant(store, 2, TxValidationCode.INVALID_ENDORSER_TRANSACTION);
+            store.sync();
+        }
+    }
+
+    private static void plant(BlockStore store, long block, TxValidationCode code) {
+        ValidationResult result = new ValidationResult(
+                ByteString.copyFrom(new byte[] {(byte) code.getNumber()}),
+                Sha256.of(ByteString.copyFromUtf8("fork " + block)));
+        store.write((tables, batch) -> batch.put(tables.of(Table.VERDICTS), Keys.number(block), result.toBytes()));
+    }
+
+    private static List<Result> results(GossipPeer peer) {
+        return peer.parts().channels().agreement(CHANNEL).join().orElseThrow().getOrganisationsList().stream()
+                .map(OrganisationAgreement::getResult)
+                .toList();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.grapevine.peer.agreement;
+
+import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.proto.time.Workers;
+import dev.grapevine.state.Ledger;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * What the comparisons in one channel depend on.
+ *
+ * @param organisations returns the application organisations of the current configuration
+ * @param peers returns the other live peers of the channel
+ */
+public record AgreementPorts(
+        ChannelId channel,
+        MspId ownOrganisation,
+        Scheduler scheduler,
+        Workers workers,
+        Meters meters,
+        Ledger ledger,
+        Supplier<Set<MspId>> organisations,
+        Supplier<List<ChannelPeer>> peers,
+        BiConsumer<SignedGossipMessage, PkiId> send) {}

@@ -1,0 +1,67 @@
+package dev.grapevine.peer.agreement;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.ClaimedVerdict;
+import java.io.IOException;
+import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Block;
+
+/** One peer's validation result for a block, without the block's data. */
+record BlockResult(long number, ByteString headerHash, ClaimedVerdict verdict) {
+    /** The most serious way in which two results differ. */
+    enum Difference {
+        NONE,
+        /** Both peers have a commit hash, and only that differs. */
+        COMMIT_HASH,
+        CODES,
+        /** The peers have different blocks with this number. */
+        BLOCK
+    }
+
+    /** Returns the result in a served block, or nothing if the block has another number or is not validated. Not for the event loop. */
+    static Optional<BlockResult> parse(long number, ByteString served) throws IOException {
+        CodedInputStream input = served.newCodedInput();
+        input.enableAliasing(true);
+        Block block = Block.parseFrom(input);
+        if (block.getHeader().getNumber() != number || !ClaimedVerdict.isValidated(block)) {
+            return Optional.empty();
+        }
+        ClaimedVerdict verdict = ClaimedVerdict.of(block);
+        // The copies let the block be collected.
+        return Optional.of(new BlockResult(
+                number,
+                BlockHash.ofHeader(block.getHeader()),
+                new ClaimedVerdict(
+                        ByteString.copyFrom(verdict.codes().asReadOnlyByteBuffer()),
+                        ByteString.copyFrom(verdict.commitHash().asReadOnlyByteBuffer()))));
+    }
+
+    Difference difference(BlockResult other) {
+        if (!headerHash.equals(other.headerHash)) {
+            return Difference.BLOCK;
+        }
+        if (!verdict.hasEquivalentCodes(other.verdict)) {
+            return Difference.CODES;
+        }
+        return bothHaveCommitHashes(other) && !verdict.commitHash().equals(other.verdict.commitHash())
+                ? Difference.COMMIT_HASH
+                : Difference.NONE;
+    }
+
+    /** Whether the block itself shows a difference, whatever the commit hashes are. */
+    boolean contradicts(BlockResult other) {
+        Difference difference = difference(other);
+        return difference == Difference.BLOCK || difference == Difference.CODES;
+    }
+
+    /** Whether the two results prove that all blocks up to this one were validated alike. */
+    boolean provesChain(BlockResult other) {
+        return difference(other) == Difference.NONE && bothHaveCommitHashes(other);
+    }
+
+    boolean bothHaveCommitHashes(BlockResult other) {
+        return !verdict.commitHash().isEmpty() && !other.verdict.commitHash().isEmpty();
+    }
+}

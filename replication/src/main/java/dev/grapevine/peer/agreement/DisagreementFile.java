@@ -1,0 +1,122 @@
+package dev.grapevine.peer.agreement;
+
+import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.storage.StoredDisagreements;
+import dev.grapevine.proto.time.Workers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a channel's disagreements over a restart. Without it, a forked peer would be ready until the other peers respond, and for ever
+ * where only the codes of new blocks are compared.
+ */
+public final class DisagreementFile {
+    private static final Logger LOG = LoggerFactory.getLogger(DisagreementFile.class);
+
+    private final @Nullable DurableFile file;
+    private List<Disagreement> written;
+    private boolean writing;
+    private boolean failing;
+
+    private DisagreementFile(@Nullable DurableFile file, List<Disagreement> written) {
+        this.file = file;
+        this.written = written;
+    }
+
+    /** Stores nothing, for a ledger that has no directory. */
+    public static DisagreementFile none() {
+        return new DisagreementFile(null, List.of());
+    }
+
+    /** Reads the file in a channel's directory, and ignores it if it is damaged. Blocks, so it is not for the event loop. */
+    public static DisagreementFile in(Path directory) {
+        DurableFile file = new DurableFile(directory.resolve("disagreements"));
+        try {
+            StoredDisagreements stored =
+                    StoredDisagreements.parseFrom(file.read().orElse(new byte[0]));
+            return new DisagreementFile(
+                    file,
+                    stored.getEntriesList().stream()
+                            .map(DisagreementFile::decode)
+                            .toList());
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn("Cannot read the stored disagreements: file={} reason={}", file, Printable.reason(e));
+            return new DisagreementFile(file, List.of());
+        }
+    }
+
+    List<Disagreement> entries() {
+        return written;
+    }
+
+    /** Writes the entries if they have changed and no write is in flight. The caller repeats this regularly, which also retries a failed write. */
+    void save(List<Disagreement> entries, Workers workers) {
+        DurableFile target = file;
+        if (target == null || writing || entries.equals(written)) {
+            return;
+        }
+        writing = true;
+        workers.submit(() -> write(target, entries), (done, failure) -> {
+            writing = false;
+            if (failure == null) {
+                written = entries;
+            } else if (!failing) {
+                LOG.warn("Cannot store the disagreements: file={} reason={}", target, Printable.reason(failure));
+            }
+            failing = failure != null;
+        });
+    }
+
+    private static boolean write(DurableFile file, List<Disagreement> entries) throws IOException {
+        if (entries.isEmpty()) {
+            return Files.deleteIfExists(file.path());
+        }
+        file.replace(StoredDisagreements.newBuilder()
+                .addAllEntries(entries.stream().map(DisagreementFile::encode).toList())
+                .build()
+                .toByteArray());
+        return true;
+    }
+
+    private static StoredDisagreements.Entry encode(Disagreement entry) {
+        return StoredDisagreements.Entry.newBuilder()
+                .setPkiId(entry.witness().id().bytes())
+                .setMspId(entry.witness().organisation().name())
+                .setEndpoint(entry.witness().endpoint())
+                .setBlock(entry.block())
+                .setOwn(encode(entry.own()))
+                .setTheirs(encode(entry.theirs()))
+                .setFirst(entry.first())
+                .build();
+    }
+
+    private static StoredDisagreements.Result encode(BlockResult result) {
+        return StoredDisagreements.Result.newBuilder()
+                .setHeaderHash(result.headerHash())
+                .setCodes(result.verdict().codes())
+                .setCommitHash(result.verdict().commitHash())
+                .build();
+    }
+
+    private static Disagreement decode(StoredDisagreements.Entry entry) {
+        return new Disagreement(
+                new Witness(new PkiId(entry.getPkiId()), new MspId(entry.getMspId()), entry.getEndpoint()),
+                decode(entry.getBlock(), entry.getOwn()),
+                decode(entry.getBlock(), entry.getTheirs()),
+                entry.getFirst());
+    }
+
+    private static BlockResult decode(long block, StoredDisagreements.Result result) {
+        return new BlockResult(
+                block, result.getHeaderHash(), new ClaimedVerdict(result.getCodes(), result.getCommitHash()));
+    }
+}
