@@ -36,7 +36,7 @@ public final class FieldCursor {
     private int number;
     private int wireType;
     private boolean tagMinimal;
-    private int lengthStart;
+    private int tagEnd;
     private int valueStart;
 
     public FieldCursor(ByteString bytes) {
@@ -57,6 +57,7 @@ public final class FieldCursor {
         number = (int) field;
         wireType = (int) (tag & 7);
         tagMinimal = position - start == sizeOf(tag);
+        tagEnd = position;
         valueStart = position;
         return wireType == BYTES ? readBytes() : skip(wireType, number);
     }
@@ -81,6 +82,11 @@ public final class FieldCursor {
         return bytes.substring(start, position);
     }
 
+    /** The current field without its tag. */
+    public ByteString afterTag() {
+        return bytes.substring(tagEnd, position);
+    }
+
     /** Whether the current field has this number and holds bytes, a string or a message. */
     boolean isBytes(int wanted) {
         return number == wanted && wireType == BYTES;
@@ -98,21 +104,25 @@ public final class FieldCursor {
 
     /** Whether tag and length of the current field, which holds bytes, are both in their shortest forms. */
     boolean isMinimal() {
-        return tagMinimal && valueStart - lengthStart == sizeOf(position - valueStart);
+        require(BYTES);
+        return tagMinimal && valueStart - tagEnd == sizeOf(position - valueStart);
     }
 
     /** Length of the current field's value, which holds bytes. */
     int length() {
+        require(BYTES);
         return position - valueStart;
     }
 
     /** The current field's value, which holds bytes; shares memory with the message. */
     public ByteString value() {
+        require(BYTES);
         return bytes.substring(valueStart, position);
     }
 
     /** The current field's value, which is a varint. */
     public long varintValue() {
+        require(VARINT);
         int end = position;
         position = valueStart;
         long value = varint();
@@ -120,8 +130,14 @@ public final class FieldCursor {
         return value;
     }
 
+    /** Fails on a field of another wire type, whose bytes would otherwise pass for a value. */
+    private void require(int expected) {
+        if (wireType != expected) {
+            throw new IllegalStateException("field " + number + " has wire type " + wireType + ", not " + expected);
+        }
+    }
+
     private boolean readBytes() {
-        lengthStart = position;
         long length = varint();
         valueStart = position;
         return wellFormed && advance(length);
