@@ -1,10 +1,7 @@
 package dev.grapevine.ledger.definition;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.ledger.update.Updates;
 import java.util.ArrayList;
@@ -13,9 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
-import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
 
 /** The collections of a chaincode as they are from a block on: snapshots hold them for every block that defined any. */
 public final class CollectionHistory {
@@ -41,36 +35,13 @@ public final class CollectionHistory {
                 defined.add(DefinitionKeys.nameInLegacyKey(key));
             }
         });
+        StoredDefinitions after = StoredDefinitions.after(before, updates);
         List<Change> changes = new ArrayList<>();
         for (ByteString chaincode : defined) {
-            CollectionConfigPackage collections = collections(chaincode, before, updates);
-            if (collections.getConfigCount() > 0) {
-                changes.add(new Change(chaincode, collections.toByteString()));
-            }
+            after.serialisedCollections(chaincode)
+                    .ifPresent(collections -> changes.add(new Change(chaincode, collections)));
         }
         return changes;
-    }
-
-    /** The collections after the block. A definition of the lifecycle hides one of lscc. */
-    private static CollectionConfigPackage collections(ByteString chaincode, WorldState before, Updates updates) {
-        BiFunction<Space, ByteString, ByteString> after = (space, key) -> {
-            StateEntry changed = updates.get(space, key);
-            StateEntry entry = changed == null ? before.get(space, key) : changed;
-            return entry == null ? ByteString.EMPTY : entry.value();
-        };
-        boolean legacy = after.apply(DefinitionKeys.SPACE, DefinitionKeys.metadata(chaincode))
-                .isEmpty();
-        ByteString field = DefinitionKeys.field(chaincode, DefinitionKeys.Field.COLLECTIONS);
-        try {
-            return CollectionConfigPackage.parseFrom(
-                    legacy
-                            ? after.apply(DefinitionKeys.LEGACY_SPACE, DefinitionKeys.legacyCollections(chaincode))
-                            : StateData.parseFrom(after.apply(DefinitionKeys.SPACE, field))
-                                    .getBytes());
-        } catch (InvalidProtocolBufferException e) {
-            throw new UndecidableException("the collections of chaincode '" + chaincode.toStringUtf8()
-                    + "' cannot be read: " + e.getMessage() + ". Go peers stop here as well");
-        }
     }
 
     /**

@@ -29,7 +29,7 @@ public final class Definitions {
     private final Map<ByteString, Optional<Definition>> remembered = new HashMap<>();
 
     public Definitions(WorldState state, ChannelConfig config) {
-        this.stored = new StoredDefinitions(state);
+        this.stored = StoredDefinitions.in(state);
         this.builtIn = new BuiltInPolicies(config);
     }
 

@@ -1,17 +1,18 @@
 package dev.grapevine.ledger.definition;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import dev.grapevine.ledger.form.DeepStack;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
-import java.io.IOException;
+import dev.grapevine.ledger.update.Updates;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
 import org.hyperledger.fabric.protos.peer.ChaincodeData;
@@ -22,11 +23,15 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeEndorsementInfo;
 import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeValidationInfo;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateMetadata;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the definitions of chaincodes out of the world state, where the lifecycle or, before release 2.0, LSCC has put them. */
-record StoredDefinitions(WorldState state) {
+/**
+ * Reads the definitions of chaincodes out of the world state, where the lifecycle or, before release 2.0, LSCC has put them.
+ *
+ * @param state returns the value of a key, which is empty if the key is missing
+ */
+record StoredDefinitions(BiFunction<Space, ByteString, ByteString> state) {
     private static final ByteString DATATYPE = ByteString.copyFromUtf8(DefinitionKeys.DEFINITION_TYPE);
-    private static final int MAX_NESTED = 10_000;
 
     private static final MessageType METADATA = MessageType.of(StateMetadata.getDescriptor());
     private static final MessageType FIELD = MessageType.of(StateData.getDescriptor());
@@ -38,19 +43,45 @@ record StoredDefinitions(WorldState state) {
 
     private static final MessageType SIGNATURE_POLICY = MessageType.of(SignaturePolicyEnvelope.getDescriptor());
 
-    /** The definition of the lifecycle or, where that has none or an empty one, the legacy one. */
+    /** Reads the state as it is. */
+    static StoredDefinitions in(WorldState state) {
+        return new StoredDefinitions((space, key) -> valueOf(state.get(space, key)));
+    }
+
+    /** Reads the state as it will be after a block's updates. */
+    static StoredDefinitions after(WorldState state, Updates updates) {
+        return new StoredDefinitions((space, key) -> {
+            StateEntry changed = updates.get(space, key);
+            return valueOf(changed == null ? state.get(space, key) : changed);
+        });
+    }
+
+    private static ByteString valueOf(@Nullable StateEntry entry) {
+        return entry == null ? ByteString.EMPTY : entry.value();
+    }
+
+    /** Returns the lifecycle's definition, or else the legacy one. */
     Optional<Definition> find(ByteString chaincode) {
-        return ofLifecycle(chaincode)
-                .filter(found -> !found.plugin().isEmpty() || !found.policy().isEmpty())
-                .or(() -> ofLegacy(chaincode));
+        return ofLifecycle(chaincode).map(found -> completed(found, chaincode)).or(() -> ofLegacy(chaincode));
+    }
+
+    /** A definition that has neither a plugin nor a policy takes both from the legacy definition, but keeps its own collections. */
+    private Definition completed(Definition own, ByteString chaincode) {
+        if (!own.plugin().isEmpty() || !own.policy().isEmpty()) {
+            return own;
+        }
+        return ofLegacy(chaincode)
+                .map(legacy ->
+                        new Definition(own.version(), legacy.plugin(), legacy.policy(), false, own.collections()))
+                .orElse(own);
     }
 
     private Optional<Definition> ofLifecycle(ByteString chaincode) {
-        StateEntry stored = state.get(DefinitionKeys.SPACE, DefinitionKeys.metadata(chaincode));
-        if (stored == null) {
+        ByteString stored = state.apply(DefinitionKeys.SPACE, DefinitionKeys.metadata(chaincode));
+        if (stored.isEmpty()) {
             return Optional.empty();
         }
-        Fields metadata = read(METADATA, stored.value(), chaincode);
+        Fields metadata = read(METADATA, stored, chaincode);
         if (!metadata.bytes(StateMetadata.DATATYPE_FIELD_NUMBER).equals(DATATYPE)) {
             throw undecidable(chaincode, "it is not of the type " + DATATYPE.toStringUtf8());
         }
@@ -70,8 +101,7 @@ record StoredDefinitions(WorldState state) {
 
     /** A field of a definition; one that is absent, or of no type, reads as empty. */
     private Fields field(ByteString chaincode, ByteString key, int type) {
-        StateEntry stored = state.get(DefinitionKeys.SPACE, key);
-        Fields data = read(FIELD, stored == null ? ByteString.EMPTY : stored.value(), chaincode);
+        Fields data = read(FIELD, state.apply(DefinitionKeys.SPACE, key), chaincode);
         for (int other = StateData.INT64_FIELD_NUMBER; other <= StateData.STRING_FIELD_NUMBER; other++) {
             if (other != type && data.has(other)) {
                 throw undecidable(chaincode, "its field " + key.toStringUtf8() + " has the wrong type");
@@ -86,18 +116,18 @@ record StoredDefinitions(WorldState state) {
     }
 
     private Optional<Definition> ofLegacy(ByteString chaincode) {
-        StateEntry stored = state.get(DefinitionKeys.LEGACY_SPACE, chaincode);
-        if (stored == null) {
+        ByteString stored = state.apply(DefinitionKeys.LEGACY_SPACE, chaincode);
+        if (stored.isEmpty()) {
             return Optional.empty();
         }
-        Fields data = read(LEGACY_DATA, stored.value(), chaincode);
-        StateEntry collections = state.get(DefinitionKeys.LEGACY_SPACE, DefinitionKeys.legacyCollections(chaincode));
+        Fields data = read(LEGACY_DATA, stored, chaincode);
+        ByteString collections = state.apply(DefinitionKeys.LEGACY_SPACE, DefinitionKeys.legacyCollections(chaincode));
         return Optional.of(new Definition(
                 data.bytes(ChaincodeData.VERSION_FIELD_NUMBER).toStringUtf8(),
                 data.bytes(ChaincodeData.VSCC_FIELD_NUMBER),
                 applicationPolicy(data.bytes(ChaincodeData.POLICY_FIELD_NUMBER)),
                 true,
-                collections == null ? Map.of() : collections(collections.value(), ByteString.EMPTY, chaincode)));
+                collections(collections, ByteString.EMPTY, chaincode)));
     }
 
     /** Legacy policies are bare signature policies. Bytes that do not parse are taken as they are. */
@@ -117,38 +147,50 @@ record StoredDefinitions(WorldState state) {
      */
     static Map<ByteString, Definition.Collection> collections(
             ByteString serialised, ByteString policy, ByteString chaincode) {
-        if (DeepStack.call(serialised.size(), () -> Fields.read(COLLECTIONS, serialised) == null)) {
-            throw undecidable(chaincode, "its collections cannot be read");
-        }
         return DeepStack.call(serialised.size(), () -> {
             Map<ByteString, Definition.Collection> collections = new HashMap<>();
-            for (CollectionConfig config : parse(serialised, chaincode).getConfigList()) {
-                StaticCollectionConfig collection = config.getStaticCollectionConfig();
-                if (config.hasStaticCollectionConfig()) {
+            for (Fields config :
+                    readCollections(serialised, chaincode).messages(CollectionConfigPackage.CONFIG_FIELD_NUMBER)) {
+                Fields collection = config.message(CollectionConfig.STATIC_COLLECTION_CONFIG_FIELD_NUMBER);
+                if (collection != null) {
                     collections.putIfAbsent(
-                            collection.getNameBytes(),
-                            new Definition.Collection(
-                                    collection.hasEndorsementPolicy()
-                                            ? collection.getEndorsementPolicy().toByteString()
-                                            : policy,
-                                    collection.getMemberOrgsPolicy().getSignaturePolicy(),
-                                    collection.getMaximumPeerCount(),
-                                    collection.getBlockToLive(),
-                                    collection.getMemberOnlyRead()));
+                            collection.bytes(StaticCollectionConfig.NAME_FIELD_NUMBER), collection(collection, policy));
                 }
             }
             return collections;
         });
     }
 
-    private static CollectionConfigPackage parse(ByteString serialised, ByteString chaincode) {
-        try {
-            CodedInputStream input = serialised.newCodedInput();
-            input.setRecursionLimit(MAX_NESTED);
-            return CollectionConfigPackage.parseFrom(input);
-        } catch (IOException e) {
-            throw undecidable(chaincode, "its collections cannot be read: " + e.getMessage());
+    private static Definition.Collection collection(Fields fields, ByteString chaincodePolicy) {
+        Fields policy = fields.message(StaticCollectionConfig.ENDORSEMENT_POLICY_FIELD_NUMBER);
+        StaticCollectionConfig collection = fields.toMessage(StaticCollectionConfig.parser());
+        return new Definition.Collection(
+                policy == null ? chaincodePolicy : policy.toByteString(),
+                collection.getMemberOrgsPolicy().getSignaturePolicy(),
+                collection.getMaximumPeerCount(),
+                collection.getBlockToLive(),
+                collection.getMemberOnlyRead());
+    }
+
+    private static Fields readCollections(ByteString serialised, ByteString chaincode) {
+        Fields collections = Fields.read(COLLECTIONS, serialised);
+        if (collections == null) {
+            throw undecidable(chaincode, "its collections cannot be read");
         }
+        return collections;
+    }
+
+    /** Returns a chaincode's collections as Go serialises them for their history; empty if it has none. */
+    Optional<ByteString> serialisedCollections(ByteString chaincode) {
+        ByteString stored = state.apply(DefinitionKeys.SPACE, DefinitionKeys.metadata(chaincode))
+                        .isEmpty()
+                ? state.apply(DefinitionKeys.LEGACY_SPACE, DefinitionKeys.legacyCollections(chaincode))
+                : bytes(chaincode, DefinitionKeys.Field.COLLECTIONS);
+        return DeepStack.call(
+                stored.size(),
+                () -> Optional.of(readCollections(stored, chaincode))
+                        .filter(collections -> collections.has(CollectionConfigPackage.CONFIG_FIELD_NUMBER))
+                        .map(Fields::toByteString));
     }
 
     private static Fields read(MessageType type, ByteString serialised, ByteString chaincode) {

@@ -1,14 +1,12 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.ledger.form.DeepStack;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +21,6 @@ public final class EndorsementPolicies {
     /** Outcomes that are remembered. With more, all are forgotten and the next ones kept. */
     private static final int MAX_REMEMBERED = 10_000;
 
-    private static final int MAX_NESTED = 10_000;
     private static final MessageType APPLICATION_POLICY = MessageType.of(ApplicationPolicy.getDescriptor());
 
     private final PolicyTree channel;
@@ -62,17 +59,11 @@ public final class EndorsementPolicies {
     }
 
     private Optional<? extends Policy> compile(ByteString serialized) {
-        if (Fields.read(APPLICATION_POLICY, serialized) == null) {
+        Fields fields = Fields.read(APPLICATION_POLICY, serialized);
+        if (fields == null) {
             return Optional.empty();
         }
-        ApplicationPolicy policy;
-        try {
-            CodedInputStream input = serialized.newCodedInput();
-            input.setRecursionLimit(MAX_NESTED);
-            policy = ApplicationPolicy.parseFrom(input);
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        ApplicationPolicy policy = fields.toMessage(ApplicationPolicy.parser());
         return switch (policy.getTypeCase()) {
             case SIGNATURE_POLICY ->
                 SignaturePolicy.compileUnbounded(policy.getSignaturePolicy()).accepted();

@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import dev.grapevine.crypto.FieldCursor;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class Fields {
     /** Messages within messages, the outermost included, that Go reads. */
     private static final int MAX_DEPTH = 10_000;
-
-    private static final int MAX_VARINT_BYTES = 5;
 
     private final MessageType type;
     private final @Nullable Object[] values;
@@ -47,9 +45,10 @@ public final class Fields {
         while (cursor.next()) {
             MessageType.Field field = type.field(cursor.number());
             if (field == null || field.wireType() != cursor.wireType()) {
-                unknown = unknown.concat(cursor.field());
+                unknown = unknown.concat(FieldsWriter.tag(cursor.number(), cursor.wireType()))
+                        .concat(cursor.afterTag());
             } else if (field.wireType() == FieldCursor.VARINT) {
-                set(cursor.number(), field, cursor.varintValue());
+                set(cursor.number(), field, field.narrow(cursor.varintValue()));
             } else if (!setBytes(cursor.number(), field, cursor.value(), depth)) {
                 return false;
             }
@@ -61,7 +60,7 @@ public final class Fields {
         MessageType inner = field.message();
         if (inner == null) {
             set(number, field, value);
-            return !field.text() || value.isValidUtf8();
+            return !field.isText() || value.isValidUtf8();
         }
         Fields message = !field.repeated() && values[number] instanceof Fields earlier ? earlier : new Fields(inner);
         set(number, field, message);
@@ -70,9 +69,9 @@ public final class Fields {
 
     @SuppressWarnings("unchecked")
     private void set(int number, MessageType.Field field, Object value) {
-        List<Integer> alternatives = field.alternatives();
-        for (int index = 0; index < alternatives.size(); index++) {
-            values[alternatives.get(index)] = null;
+        List<Integer> oneof = field.oneof();
+        for (int index = 0; index < oneof.size(); index++) {
+            values[oneof.get(index)] = null;
         }
         if (!field.repeated()) {
             values[number] = value;
@@ -86,15 +85,9 @@ public final class Fields {
 
     /** A serialised message that has one field, of bytes or text, even if that is empty. */
     public static ByteString serialise(int number, ByteString value) {
-        byte[] header = new byte[2 * MAX_VARINT_BYTES];
-        CodedOutputStream output = CodedOutputStream.newInstance(header);
-        try {
-            output.writeTag(number, FieldCursor.BYTES);
-            output.writeUInt32NoTag(value.size());
-        } catch (IOException e) {
-            throw new UncheckedIOException("there is room for two numbers", e);
-        }
-        return ByteString.copyFrom(header, 0, output.getTotalBytesWritten()).concat(value);
+        return FieldsWriter.tag(number, FieldCursor.BYTES)
+                .concat(FieldsWriter.varint(value.size()))
+                .concat(value);
     }
 
     /** Whether a field is there at all, whatever its value. */
@@ -109,7 +102,7 @@ public final class Fields {
         return values[number] instanceof ByteString value ? value : ByteString.EMPTY;
     }
 
-    /** The value of a number, a boolean (0 is false) or an enumeration; 0 if it is absent. Those of 32 bits are to be cast. */
+    /** The value of a number, a boolean (0 is false) or an enumeration; 0 if it is absent. It has been cut to the width of its type. */
     public long number(int number) {
         type.require(number, MessageType.Kind.NUMBER);
         return values[number] instanceof Long value ? value : 0;
@@ -148,8 +141,31 @@ public final class Fields {
         return values[number] == null ? List.of() : (List<ByteString>) values[number];
     }
 
-    /** The fields that the bindings do not know, as they came: Go keeps them when it writes the message again. */
-    public ByteString unknown() {
+    /** Returns the bytes that Go writes for this message after it has read it. A message that is nested at will needs a {@link DeepStack}. */
+    public ByteString toByteString() {
+        return new FieldsWriter(true).write(this);
+    }
+
+    /**
+     * Returns the message as an object of the bindings, without its unknown fields. Java's parser refuses some of those that Go accepts, so it must
+     * not be given the original bytes. A message that is nested at will needs a {@link DeepStack}.
+     */
+    public <T> T toMessage(Parser<T> parser) {
+        CodedInputStream input = new FieldsWriter(false).write(this).newCodedInput();
+        input.setRecursionLimit(MAX_DEPTH);
+        try {
+            return parser.parseFrom(input);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the parser is for another type of message", e);
+        }
+    }
+
+    /** The fields that the bindings do not know. Go keeps them as they came, except that it shortens their tags. */
+    ByteString unknown() {
         return unknown;
+    }
+
+    MessageType type() {
+        return type;
     }
 }

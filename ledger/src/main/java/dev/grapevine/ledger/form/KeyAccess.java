@@ -7,7 +7,6 @@ import dev.grapevine.proto.Sha256;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.HashedRWSet;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataEntry;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWrite;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;
@@ -110,17 +109,12 @@ public record KeyAccess(
         return Optional.ofNullable(Fields.read(PUBLIC, set)).map(fields -> ofPublic(Space.CHANNEL, fields));
     }
 
-    /** As Go writes the entries again: known fields in order, unless they are empty, then the unknown ones as they came. */
+    /** Go stores the entries as it serialises them again, in a KVMetadataWrite without a key. */
     private static ByteString serialise(List<Fields> entries) {
         ByteString serialised = ByteString.EMPTY;
         for (Fields entry : entries) {
-            ByteString known = KVMetadataEntry.newBuilder()
-                    .setNameBytes(entry.bytes(KVMetadataEntry.NAME_FIELD_NUMBER))
-                    .setValue(entry.bytes(KVMetadataEntry.VALUE_FIELD_NUMBER))
-                    .build()
-                    .toByteString();
-            serialised = serialised.concat(
-                    Fields.serialise(KVMetadataWrite.ENTRIES_FIELD_NUMBER, known.concat(entry.unknown())));
+            serialised =
+                    serialised.concat(Fields.serialise(KVMetadataWrite.ENTRIES_FIELD_NUMBER, entry.toByteString()));
         }
         return serialised;
     }

@@ -2,16 +2,27 @@ package dev.grapevine.ledger.form;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import dev.grapevine.crypto.FieldCursor;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of one of Fabric's messages, taken from the official bindings in the form in which reading it is quick. */
 public final class MessageType {
+    private static final Set<FieldDescriptor.Type> LENGTH_DELIMITED =
+            EnumSet.of(FieldDescriptor.Type.BYTES, FieldDescriptor.Type.STRING, FieldDescriptor.Type.MESSAGE);
+    private static final Set<FieldDescriptor.Type> VARINTS = EnumSet.of(
+            FieldDescriptor.Type.BOOL,
+            FieldDescriptor.Type.ENUM,
+            FieldDescriptor.Type.INT32,
+            FieldDescriptor.Type.UINT32,
+            FieldDescriptor.Type.INT64,
+            FieldDescriptor.Type.UINT64);
+
     private final String name;
     private final @Nullable Field[] byNumber;
 
@@ -55,32 +66,33 @@ public final class MessageType {
     public static MessageType unparsed(Descriptor message) {
         MessageType type = of(message);
         for (FieldDescriptor declared : message.getFields()) {
-            Field field = type.declared(declared.getNumber());
-            type.byNumber[declared.getNumber()] =
-                    new Field(field.wireType(), field.repeated(), false, null, field.alternatives());
+            if (declared.getType() == FieldDescriptor.Type.STRING
+                    || declared.getType() == FieldDescriptor.Type.MESSAGE) {
+                Field field = type.declared(declared.getNumber());
+                type.byNumber[declared.getNumber()] =
+                        new Field(FieldDescriptor.Type.BYTES, field.repeated(), null, field.oneof());
+            }
         }
         return type;
     }
 
     private static Field field(FieldDescriptor field, Map<Descriptor, MessageType> known) {
-        JavaType java = field.getJavaType();
-        boolean bytes = java == JavaType.MESSAGE || java == JavaType.STRING || java == JavaType.BYTE_STRING;
-        if (field.isMapField() || (!bytes && field.isRepeated()) || java == JavaType.FLOAT || java == JavaType.DOUBLE) {
+        boolean supported = LENGTH_DELIMITED.contains(field.getType())
+                ? !field.isMapField()
+                : VARINTS.contains(field.getType()) && !field.isRepeated();
+        if (!supported) {
             throw new IllegalArgumentException("no message of a transaction has fields like " + field.getFullName());
         }
         OneofDescriptor choice = field.getContainingOneof();
-        List<Integer> alternatives = choice == null
-                ? List.<Integer>of()
-                : choice.getFields().stream()
-                        .map(FieldDescriptor::getNumber)
-                        .filter(number -> number != field.getNumber())
-                        .toList();
         return new Field(
-                bytes ? FieldCursor.BYTES : FieldCursor.VARINT,
+                field.getType(),
                 field.isRepeated(),
-                java == JavaType.STRING,
-                java == JavaType.MESSAGE ? of(field.getMessageType(), known) : null,
-                alternatives);
+                field.getType() == FieldDescriptor.Type.MESSAGE ? of(field.getMessageType(), known) : null,
+                choice == null
+                        ? List.of()
+                        : choice.getFields().stream()
+                                .map(FieldDescriptor::getNumber)
+                                .toList());
     }
 
     int size() {
@@ -113,21 +125,43 @@ public final class MessageType {
     /**
      * One field.
      *
-     * @param wireType the wire type it has; a field of another one counts as unknown
      * @param message the field's type, if the field is a message
-     * @param alternatives numbers of the fields that it displaces
+     * @param oneof the numbers of all members of its oneof, which displace each other; empty if it is in none
      */
     record Field(
-            int wireType,
+            FieldDescriptor.Type type,
             boolean repeated,
-            boolean text,
             @Nullable MessageType message,
-            List<Integer> alternatives) {
+            List<Integer> oneof) {
+
+        /** A field that arrives with another wire type counts as unknown. */
+        int wireType() {
+            return LENGTH_DELIMITED.contains(type) ? FieldCursor.BYTES : FieldCursor.VARINT;
+        }
+
+        boolean isText() {
+            return type == FieldDescriptor.Type.STRING;
+        }
+
+        boolean isInOneof() {
+            return !oneof.isEmpty();
+        }
+
+        /** Cuts a varint to what a field of this type holds. */
+        long narrow(long value) {
+            return switch (type) {
+                case BOOL -> value == 0 ? 0 : 1;
+                case INT32, ENUM -> (int) value;
+                case UINT32 -> Integer.toUnsignedLong((int) value);
+                default -> value;
+            };
+        }
+
         Kind kind() {
             if (message != null) {
                 return repeated ? Kind.REPEATED_MESSAGE : Kind.MESSAGE;
             }
-            if (wireType == FieldCursor.VARINT) {
+            if (wireType() == FieldCursor.VARINT) {
                 return Kind.NUMBER;
             }
             return repeated ? Kind.REPEATED_BYTES : Kind.BYTES;
