@@ -57,7 +57,7 @@ public final class HandmadeChannel {
     private static final Instant NOW = Instant.parse("2026-11-21T00:00:00Z");
     private static final Random RANDOM = new Random(1);
 
-    private static final OrganisationMaterial ORG1 = generate(OrganisationSpec.peers("Org1", "org1.example", 2));
+    public static final OrganisationMaterial ORG1 = generate(OrganisationSpec.peers("Org1", "org1.example", 2));
     private static final OrganisationMaterial ORG2 = generate(OrganisationSpec.peers("Org2", "org2.example", 1));
     private static final OrganisationMaterial ORDERERS =
             generate(OrganisationSpec.orderers("Orderer", "orderer.example", 1));
@@ -69,7 +69,7 @@ public final class HandmadeChannel {
     public static final SigningIdentity ADMIN1 = identity(ORG1, ORG1.admin());
     public static final SigningIdentity ADMIN2 = identity(ORG2, ORG2.admin());
     public static final SigningIdentity CLIENT = identity(ORG1, ORG1.users().get(0));
-    private static final SigningIdentity ORDERER =
+    public static final SigningIdentity ORDERER =
             identity(ORDERERS, ORDERERS.nodes().get(0));
 
     public static final String IDEMIX_MSP = "AnonymousMSP";

@@ -57,7 +57,7 @@ final class CouchDbLab implements AutoCloseable {
                         "CORE_CHAINCODE_EXECUTETIMEOUT", "5m"));
         network.peer1().stop();
         network.peer0().wipe();
-        couchDb = new CouchDb(network);
+        couchDb = new CouchDb(network.folder());
         theirs = network.peer0();
         theirs.start(couchDb.variables());
         ours = network.joinGrapevine(couchDb.variables());

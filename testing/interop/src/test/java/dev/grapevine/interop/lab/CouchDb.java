@@ -38,9 +38,10 @@ public final class CouchDb implements AutoCloseable {
 
     private final NodeProcess process;
 
-    public CouchDb(FabricNetwork network) throws IOException {
+    /** @param folder receives the directory {@code couchdb}, and has a directory {@code logs} */
+    public CouchDb(Path folder) throws IOException {
         Path release = release().orElseThrow();
-        Path directory = Files.createDirectories(network.folder().resolve("couchdb"));
+        Path directory = Files.createDirectories(folder.resolve("couchdb"));
         Path settings = Files.writeString(directory.resolve("local.ini"), SETTINGS.formatted(directory, PORT));
         process = new NodeProcess(
                 "CouchDB",
@@ -51,7 +52,7 @@ public final class CouchDb implements AutoCloseable {
                         "COUCHDB_ARGS_FILE",
                         Files.writeString(directory.resolve("vm.args"), ERLANG_OPTIONS)
                                 .toString()),
-                network.folder().resolve("logs/couchdb.log"));
+                folder.resolve("logs/couchdb.log"));
         process.start();
         Await.until(
                 Duration.ofMinutes(2),

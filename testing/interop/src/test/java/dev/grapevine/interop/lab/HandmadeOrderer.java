@@ -3,6 +3,7 @@ package dev.grapevine.interop.lab;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.Rejection;
@@ -46,30 +47,41 @@ public final class HandmadeOrderer implements DeliverChain, AutoCloseable {
     private final BlockSigner signer;
     private final Server server;
 
-    private HandmadeOrderer(FabricNetwork network, int port) throws IOException {
-        Organisation orderers = network.orderers();
-        TlsCredentials tls = orderers.tlsOf("orderers", "orderer0");
-        signer = new BlockSigner(orderers.identity(orderers.folder()
-                .resolve("orderers/orderer0." + orderers.domain())
-                .resolve("msp")));
-        blocks.add(Block.parseFrom(Files.readAllBytes(network.genesis())));
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .executor(threads)
+    private HandmadeOrderer(Block genesis, SigningIdentity identity, NettyServerBuilder listener) throws IOException {
+        signer = new BlockSigner(identity);
+        blocks.add(genesis);
+        server = listener.executor(threads)
                 .permitKeepAliveTime(PING.toSeconds(), TimeUnit.SECONDS)
-                .sslContext(GrpcSslContexts.configure(SslContextBuilder.forServer(tls.keyManager()))
-                        .build())
                 .addService(new Blocks())
                 .build()
                 .start();
     }
 
+    private static NettyServerBuilder listener(int port) {
+        return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
+
     /** Begins the channel anew from its genesis block, and listens. */
     public static HandmadeOrderer start(FabricNetwork network, int port) {
+        Organisation orderers = network.orderers();
+        TlsCredentials tls = orderers.tlsOf("orderers", "orderer0");
         try {
-            return new HandmadeOrderer(network, port);
+            return new HandmadeOrderer(
+                    Block.parseFrom(Files.readAllBytes(network.genesis())),
+                    orderers.identity(orderers.folder()
+                            .resolve("orderers/orderer0." + orderers.domain())
+                            .resolve("msp")),
+                    listener(port)
+                            .sslContext(GrpcSslContexts.configure(SslContextBuilder.forServer(tls.keyManager()))
+                                    .build()));
         } catch (IOException e) {
             throw new UncheckedIOException("the handmade orderer cannot start", e);
         }
+    }
+
+    /** Begins a channel that is not the lab's, and listens without TLS. */
+    static HandmadeOrderer start(Block genesis, SigningIdentity identity, int port) throws IOException {
+        return new HandmadeOrderer(genesis, identity, listener(port));
     }
 
     /** Makes the next block. */

@@ -1,0 +1,83 @@
+package dev.grapevine.interop.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.interop.lab.CouchDb;
+import dev.grapevine.interop.lab.FabricScenario;
+import dev.grapevine.interop.lab.LoneGoPeer;
+import dev.grapevine.ledger.JudgedChain;
+import dev.grapevine.ledger.state.StateDatabase;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Go peers validate chains of unusual blocks, and must agree with each other and with Grapevine. The results are left in {@code recorded-NAME} below
+ * {@code fabric.work}, in the form of {@code testing/test-data/validation}.
+ */
+@FabricScenario
+class RecordValidationTest {
+
+    @Test
+    void withLevelDb() throws Exception {
+        Cases cases = new Cases();
+        new FormCases(cases).add();
+        new EncodingCases(cases).add();
+        new WriteCases(cases).add();
+        new ReadCases(cases).add();
+        new PolicyCases(cases).add();
+        new DefinitionCases(cases).add();
+        record("leveldb", cases, StateDatabase.LEVELDB);
+    }
+
+    @Test
+    void withCouchDb() throws Exception {
+        assumeTrue(CouchDb.release().isPresent(), CouchDb.MISSING);
+        Cases cases = new Cases();
+        new CouchDbCases(cases).add();
+        new WriteCases(cases).add();
+        new ReadCases(cases).addRanges();
+        record("couchdb", cases, StateDatabase.COUCHDB);
+    }
+
+    private static void record(String name, Cases cases, StateDatabase database) throws Exception {
+        Path folder = LoneGoPeer.workFolder("recorded-" + name);
+        cases.snapshot();
+        List<JudgedChain> results = new ArrayList<>();
+        for (Path program : LoneGoPeer.programs()) {
+            try (LoneGoPeer peer =
+                    new LoneGoPeer(program, folder.resolve("peer" + results.size()), cases.genesis(), database)) {
+                results.add(judge(cases, peer));
+            }
+        }
+        JudgedChain first = results.get(0);
+        first.write(folder, name);
+        for (JudgedChain result : results) {
+            List<String> disputed = new ArrayList<>(result.lines());
+            disputed.removeAll(first.lines());
+            assertThat(disputed)
+                    .as("the results that differ among the Go peers")
+                    .isEmpty();
+        }
+        for (JudgedChain result : results) {
+            assertThat(result.firstDifference(database, folder)).isEmpty();
+        }
+    }
+
+    private static JudgedChain judge(Cases cases, LoneGoPeer peer) throws InterruptedException {
+        List<JudgedChain.Case> judged = new ArrayList<>();
+        judged.add(new JudgedChain.Case("the genesis block", cases.genesis(), ""));
+        for (Cases.Step step : cases.steps()) {
+            Block.Builder block = peer.commit(step.description(), step.entries()).toBuilder();
+            // Validation does not read the orderer's signature, which would only make the recording larger.
+            block.getMetadataBuilder().setMetadata(BlockMetadataIndex.SIGNATURES_VALUE, ByteString.EMPTY);
+            judged.add(new JudgedChain.Case(step.description(), block.build(), step.snapshot() ? peer.snapshot() : ""));
+        }
+        return new JudgedChain(judged);
+    }
+}
