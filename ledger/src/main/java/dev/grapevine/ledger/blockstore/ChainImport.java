@@ -5,6 +5,7 @@ import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.rocks.StateNotes;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import org.hyperledger.fabric.protos.common.Block;
@@ -21,6 +22,7 @@ public final class ChainImport implements AutoCloseable {
     private final BlockStore store;
     private ByteString lastHash;
     private long unsynced;
+    private boolean hasAddedResults;
 
     public ChainImport(BlockStore store) {
         this.store = store;
@@ -68,6 +70,10 @@ public final class ChainImport implements AutoCloseable {
 
     /** Stores the codes and the commit hash in the metadata of a Go peer's block, unless the codes are incomplete. */
     public void addGoResult(Block block) {
+        if (!hasAddedResults) {
+            hasAddedResults = true;
+            endFinishedRebuild();
+        }
         ClaimedVerdict claimed = ClaimedVerdict.of(block);
         boolean complete = claimed.codes().size() == block.getData().getDataCount();
         for (byte number : claimed.codes()) {
@@ -76,6 +82,13 @@ public final class ChainImport implements AutoCloseable {
         }
         if (complete && claimed.commitHash().size() <= Sha256.LENGTH) {
             new GoResults(store).put(block.getHeader(), new ValidationResult(claimed.codes(), claimed.commitHash()));
+        }
+    }
+
+    /** A rebuild that has replaced all earlier results must not exempt further blocks from the comparison with the Go peer's. */
+    private void endFinishedRebuild() {
+        if (store.use(StateNotes::savepoint).height() == store.judgedHeight()) {
+            store.write((open, batch) -> batch.delete(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM));
         }
     }
 

@@ -25,6 +25,18 @@ public record GoResults(BlockStore store) {
         });
     }
 
+    /** Whether the lowest result after the genesis block has a commit hash. */
+    public boolean beginWithCommitHash() {
+        return store.use(open -> {
+            try (RocksIterator rows = open.db().newIterator(open.of(Table.GO_RESULTS))) {
+                rows.seek(Keys.number(1));
+                rows.status();
+                return rows.isValid()
+                        && !ValidationResult.parse(rows.value()).commitHash().isEmpty();
+            }
+        });
+    }
+
     /** The result of the block with this header. */
     public Optional<ValidationResult> of(BlockHeader header) {
         return get(header.getNumber(), BlockHash.ofHeader(header));

@@ -36,6 +36,8 @@ final class TakenOverBlocks {
     private final ValidationSettings settings;
     /** Results are added only while the ledger is closed. */
     private final long height;
+    /** A Go peer that computes no commit hashes still stores those that come with other peers' blocks, and nobody signs them. */
+    private final boolean hasOwnHashes;
 
     private String loggedReason = "";
 
@@ -45,6 +47,7 @@ final class TakenOverBlocks {
         this.results = new GoResults(chain);
         this.settings = settings;
         this.height = results.height();
+        this.hasOwnHashes = results.beginWithCommitHash();
     }
 
     /** Whether a block's signatures need not be checked ahead of its turn, because it will be taken on trust. */
@@ -83,16 +86,33 @@ final class TakenOverBlocks {
         } catch (UndecidableException e) {
             return trust(validator, block, go, String.valueOf(e.getMessage()));
         }
-        if (chain.isValidatedAnew(number)) {
-            return own;
-        }
+        boolean anew = chain.isValidatedAnew(number);
         if (own.outcome().codes().equals(go.codes())) {
-            requireSameWrites(validator, own.outcome(), go);
+            if (!anew) {
+                requireSameWrites(validator, own.outcome(), go);
+            }
             return own;
         }
-        requireSameValidity(own.outcome().codes(), go.codes());
-        // The state is the same either way, but the commit hash covers the codes.
-        return trust(validator, block, go, "the Go peer found a transaction invalid for another reason");
+        Optional<String> contradiction = contradiction(own.outcome().codes(), go.codes());
+        if (contradiction.isEmpty()) {
+            // The state is the same either way, but the commit hash covers the codes.
+            return trust(validator, block, go, "the Go peer found a transaction invalid for another reason");
+        }
+        if (!anew) {
+            throw new UndecidableException(contradiction.get() + ". Please report this. To go on with the Go peer's"
+                    + " codes, set " + TO_TRUST + " to true and restart the peer. To go on with this peer's codes,"
+                    + " run 'grapevine ledger rebuild'");
+        }
+        LOG.warn(
+                "Validation contradicts the replaced Go peer: channel={} block={} difference={}. Please report this."
+                        + " The block gets {} codes, because {} is {}",
+                channel,
+                number,
+                contradiction.get(),
+                settings.trustsGoPeer() ? "the Go peer's" : "this peer's",
+                TO_TRUST,
+                settings.trustsGoPeer());
+        return settings.trustsGoPeer() ? trust(validator, block, go, TO_TRUST + " is true") : own;
     }
 
     private Decision trust(BlockValidator validator, Block block, ValidationResult go, String reason) {
@@ -109,17 +129,17 @@ final class TakenOverBlocks {
         return trusted;
     }
 
-    private static void requireSameValidity(ByteString own, ByteString go) {
+    /** Describes the first transaction that only one of the peers finds valid. */
+    private static Optional<String> contradiction(ByteString own, ByteString go) {
         for (int index = 0; index < own.size(); index++) {
             TxValidationCode computed = code(own, index);
             TxValidationCode stored = code(go, index);
             if ((computed == TxValidationCode.VALID) != (stored == TxValidationCode.VALID)) {
-                throw new UndecidableException("transaction " + index + " is " + computed
-                        + ", but the replaced Go peer has stored " + stored + ". Please report this. To go on with"
-                        + " the Go peer's codes, set " + TO_TRUST + " to true and restart the peer. To go on with"
-                        + " this peer's codes, run 'grapevine ledger rebuild'");
+                return Optional.of(
+                        "transaction " + index + " is " + computed + ", but the replaced Go peer has stored " + stored);
             }
         }
+        return Optional.empty();
     }
 
     private static TxValidationCode code(ByteString codes, int index) {
@@ -128,7 +148,7 @@ final class TakenOverBlocks {
 
     /** Checks the Go peer's commit hash. It continues the Go peer's previous hash, so that a difference is found in its own block only. */
     private void requireSameWrites(BlockValidator validator, ValidatedBlock own, ValidationResult go) {
-        if (go.commitHash().isEmpty() || go.commitHash().equals(own.commitHash())) {
+        if (!hasOwnHashes || go.commitHash().isEmpty() || go.commitHash().equals(own.commitHash())) {
             return;
         }
         // With CouchDB, the hash of a change of metadata alone depends on the Go peer's cache.
@@ -138,7 +158,7 @@ final class TakenOverBlocks {
         ByteString previous = results.before(own.block().getHeader())
                 .map(ValidationResult::commitHash)
                 .orElseGet(validator::commitHash);
-        // A peer from before v1.4.2 computes no hashes, but stores those that come with the blocks of newer peers.
+        // Even the hash of the first block may have come from another peer.
         if (previous.isEmpty() && own.number() > 1) {
             return;
         }

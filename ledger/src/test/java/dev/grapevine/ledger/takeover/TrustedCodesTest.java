@@ -242,6 +242,18 @@ class TrustedCodesTest {
     }
 
     @Test
+    void theHashesThatOtherPeersSentToAGoPeerWithoutCommitHashesAreNotChecked() throws IOException {
+        PrivateFiles.deleteTree(directory.resolve("ledgersData"));
+        file = new GoBlockFile(directory, NAME.name(), channel.genesis());
+        file.append(blocks.get(1), ClaimedVerdict.of(blocks.get(1)).codes(), ByteString.EMPTY);
+        storedHash = hash -> OTHER_HASH;
+        require("V1_4_2");
+        store(VALID, unendorsed("old"));
+
+        assertFollowsTheGoPeer(peer.start(VALIDATING), new TrustedBlocks(1, 3, 3));
+    }
+
+    @Test
     void aSnapshotWithoutACommitHashStartsNoChainOfHashes() throws IOException {
         goState.finishLoading(new Savepoint(2, ByteString.EMPTY));
         Path snapshot = directory.resolve("snapshot");
@@ -293,12 +305,12 @@ class TrustedCodesTest {
     }
 
     @Test
-    void aRebuildValidatesWhatTheOperatorHadTrusted() throws IOException {
+    void aRebuildValidatesWhatTheOperatorHadTrustedAndTheKeyDecidesAContradiction() throws IOException {
         store(VALID, unendorsed("disputed"));
         store(VALID, endorsed("later"));
-        RocksLedger ledger = peer.start(TRUSTING);
-        assertFollowsTheGoPeer(ledger, new TrustedBlocks(3, 1, 3));
+        assertFollowsTheGoPeer(peer.start(TRUSTING), new TrustedBlocks(3, 1, 3));
 
+        RocksLedger ledger = peer.start(VALIDATING);
         peer.rebuild(0);
 
         assertThat(List.of("disputed", "later"))
@@ -306,6 +318,20 @@ class TrustedCodesTest {
                 .containsExactly("later");
         assertThat(ledger.chain().trusted()).isEmpty();
         assertThat(peer.result(2).codes().byteAt(0)).isEqualTo((byte) ENDORSEMENT_POLICY_FAILURE.getNumber());
+
+        RocksLedger trusting = peer.start(TRUSTING);
+        peer.rebuild(0);
+
+        assertFollowsTheGoPeer(trusting, new TrustedBlocks(1, 2, 2));
+    }
+
+    @Test
+    void aFinishedRebuildDoesNotExemptTheBlocksThatTheGoPeerAddsLater() throws IOException {
+        peer.start(VALIDATING);
+        peer.rebuild(0);
+        store(VALID, unendorsed("disputed"));
+
+        assertThat(peer.start(VALIDATING).obstacle()).get().asString().contains("block 2", "has stored VALID");
     }
 
     @Test
@@ -313,7 +339,11 @@ class TrustedCodesTest {
         store(INVALID_CHAINCODE, unendorsed("invalid"));
         store(VALID, endorsed("later"));
 
-        assertFollowsTheGoPeer(peer.start(VALIDATING), new TrustedBlocks(1, 2, 2));
+        RocksLedger ledger = peer.start(VALIDATING);
+        assertFollowsTheGoPeer(ledger, new TrustedBlocks(1, 2, 2));
+
+        peer.rebuild(0);
+        assertFollowsTheGoPeer(ledger, new TrustedBlocks(1, 2, 2));
     }
 
     @Test
