@@ -119,6 +119,7 @@ public final class Endorser {
         try {
             chaincode = execution.proposed(channel, simulator);
         } catch (EndorsementException e) {
+            ports.metrics().failed("endorser_chaincode_instantiation_failures", call);
             return refusal("make sure the chaincode " + call.chaincode() + " has been successfully defined on channel "
                     + call.channel() + " and try again: " + e.text());
         }

@@ -155,8 +155,8 @@ class ChaincodeOnPeersTest {
         assertThat(org1.meters.scrape())
                 .contains(
                         "{chaincode=\"shop\",channel=\"lab\",success=\"false\"}",
-                        "{chaincode=\"qscc\",channel=\"lab\",success=\"false\"}")
-                .doesNotContain("endorser_chaincode_instantiation_failures");
+                        "{chaincode=\"qscc\",channel=\"lab\",success=\"false\"}",
+                        "endorser_chaincode_instantiation_failures{chaincode=\"absent\",channel=\"lab\"} ");
     }
 
     private static String successes() {
