@@ -2,6 +2,7 @@ package dev.grapevine.crypto.pkcs11;
 
 import com.google.protobuf.ByteString;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** The functions of a PKCS#11 library that signing needs. Every method may block, and throws {@link TokenException} on failure. */
 interface Cryptoki {
@@ -26,4 +27,9 @@ interface Cryptoki {
      * @return whether that was done, which closes all sessions
      */
     boolean reset();
+
+    /** Makes several calls, between which no other thread resets the library. */
+    default <T> T withoutReset(Supplier<T> calls) {
+        return calls.get();
+    }
 }

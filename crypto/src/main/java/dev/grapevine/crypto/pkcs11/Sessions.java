@@ -16,8 +16,10 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sessions with one token. Each call has a session to itself, and a call that fails is repeated in a new session. If
- * new sessions do not help, the library is reset for the next call. Safe from any thread. */
+/**
+ * The sessions with one token. Each call has a session to itself, and a call that fails is repeated in a new session. If new sessions do not
+ * help, the library is reset for the next call. Safe from any thread.
+ */
 final class Sessions {
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
     private static final int ATTEMPTS = 3;
@@ -49,8 +51,11 @@ final class Sessions {
     ByteString sign(ByteString keyId, ByteString digest, UnaryOperator<ByteString> finish) {
         Session reused = idle.poll();
         for (int attempt = 1; ; attempt++) {
+            boolean first = attempt == 1;
             try {
-                return sign(attempt == 1 && reused != null ? reused : open(), keyId, digest, finish);
+                // The resets for a token that is away could otherwise break every attempt with another token.
+                return library.withoutReset(
+                        () -> sign(first && reused != null ? reused : open(), keyId, digest, finish));
             } catch (TokenException e) {
                 if (pinRefused) {
                     throw e;

@@ -50,7 +50,8 @@ final class SharedLibrary implements Cryptoki {
         }
     }
 
-    private <T> T call(Supplier<T> function) {
+    @Override
+    public <T> T withoutReset(Supplier<T> function) {
         calls.readLock().lock();
         try {
             return function.get();
@@ -69,7 +70,7 @@ final class SharedLibrary implements Cryptoki {
 
     @Override
     public long openSession(String label) {
-        return call(() -> {
+        return withoutReset(() -> {
             long session = lastSession.incrementAndGet();
             handles.put(session, library.openSession(label));
             return session;
@@ -78,17 +79,17 @@ final class SharedLibrary implements Cryptoki {
 
     @Override
     public boolean login(long session, String pin) {
-        return call(() -> library.login(handle(session), pin));
+        return withoutReset(() -> library.login(handle(session), pin));
     }
 
     @Override
     public OptionalLong findPrivateKey(long session, ByteString id) {
-        return call(() -> library.findPrivateKey(handle(session), id));
+        return withoutReset(() -> library.findPrivateKey(handle(session), id));
     }
 
     @Override
     public ByteString sign(long session, long key, ByteString digest) {
-        return call(() -> library.sign(handle(session), key, digest));
+        return withoutReset(() -> library.sign(handle(session), key, digest));
     }
 
     @Override

@@ -27,6 +27,7 @@ final class FakeToken implements Cryptoki {
     volatile CompletableFuture<Boolean> loginGate = CompletableFuture.completedFuture(true);
 
     final Semaphore begun = new Semaphore(0);
+    final Semaphore logins = new Semaphore(0);
 
     private final AtomicLong handles = new AtomicLong();
 
@@ -53,6 +54,7 @@ final class FakeToken implements Cryptoki {
 
     @Override
     public boolean login(long session, String given) {
+        logins.release();
         loginGate.join();
         if (!given.equals(pin)) {
             refusedPins.incrementAndGet();

@@ -39,4 +39,25 @@ class SharedLibraryTest {
         assertThat(done).isFalse();
         assertThat(signature.join()).isNotEmpty();
     }
+
+    /** A token that is away asks for resets all the time, and must not make the library's other tokens fail. */
+    @Test
+    void aResetLetsAnAttemptThatHasBegunFinishInItsSession() throws InterruptedException {
+        Sessions sessions = new Sessions(library, "label", token.pin);
+        token.loginGate = new CompletableFuture<>();
+        CompletableFuture<ByteString> signature =
+                CompletableFuture.supplyAsync(() -> sessions.sign(DIGEST, DIGEST, halves -> halves));
+        token.logins.acquire();
+        Thread reset = new Thread(library::reset);
+        reset.start();
+        while (reset.getState() == Thread.State.RUNNABLE) {
+            Thread.yield();
+        }
+
+        token.loginGate.complete(true);
+        reset.join();
+
+        assertThat(signature.join()).isNotEmpty();
+        assertThat(token.logins.availablePermits()).as("further logins").isZero();
+    }
 }
