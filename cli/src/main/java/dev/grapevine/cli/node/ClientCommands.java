@@ -36,7 +36,8 @@ final class ClientCommands {
     static Optional<String> advice(List<String> arguments) {
         int first = 0;
         while (first < arguments.size() && arguments.get(first).startsWith("-")) {
-            first += arguments.get(first).equals("--logging-level") ? 2 : 1;
+            // Before the command, Fabric takes the word after any --name or -x for its value.
+            first += arguments.get(first).matches("--[^=]+|-[^-]") ? 2 : 1;
         }
         List<String> words = arguments.stream().skip(first).toList();
         if (words.isEmpty() || !GROUPS.contains(words.get(0))) {

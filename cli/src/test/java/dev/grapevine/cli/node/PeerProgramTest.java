@@ -40,6 +40,7 @@ class PeerProgramTest {
             channel getinfo -c lab       | use 'grapevine channel info'
             lifecycle chaincode commit   | use 'grapevine chaincode deploy'
             --logging-level info channel list | Set GRAPEVINE_GO_PEER
+            -o a:1 --tls=true --cafile ca.pem -clab channel getinfo | use 'grapevine channel info'
             lifecycle                    | Set GRAPEVINE_GO_PEER
             """)
     void failsWithStatusOneAndTheReason(String line, String reason) {

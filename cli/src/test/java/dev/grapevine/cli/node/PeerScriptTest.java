@@ -98,6 +98,9 @@ class PeerScriptTest {
         assertThat(run(goPeer, "chaincode", "query", "a b")).isEqualTo("7 go 3 a b");
         assertThat(run(goPeer, "--logging-level", "info", "channel", "list")).isEqualTo("7 go 4 channel");
         assertThat(run(goPeer, "--logging-level=info", "channel", "list")).isEqualTo("7 go 3 list");
+        assertThat(run(goPeer, "-o", "orderer:7050", "--cafile", "ca.pem", "channel", "list"))
+                .isEqualTo("7 go 6 --cafile");
+        assertThat(run(goPeer, "-Clab", "chaincode", "query")).isEqualTo("7 go 3 query");
         assertThat(run(goPeer, "--logging-level", "channel", "version")).startsWith("0 grapevine peer ");
         assertThat(run(goPeer, "--logging-level")).startsWith("0 grapevine peer ");
         assertThat(run(goPeer)).isEqualTo("0 grapevine peer");
