@@ -38,6 +38,9 @@ public final class Settings {
 
     private static final Pattern TLS_SWITCH = Pattern.compile("(peer|operations)\\.tls\\.\\w+");
 
+    /** Viper reads 0100 as 64, and 10.000 as 10. */
+    private static final Pattern SMALLER_THAN_IT_LOOKS = Pattern.compile("0+[1-7][0-7]+|\\d*\\.(?!0$)\\d+");
+
     /** A slip in one of these would have a peer begin with empty ledgers somewhere else. */
     private static final Set<String> STORAGE =
             Set.of("peer.fileSystemPath", "ledger.snapshots.rootDir", "ledger.retention.archiveDir");
@@ -152,10 +155,12 @@ public final class Settings {
      * @param instead what applies, such as "the default"
      */
     public void tolerate(String key, Object value, String right, Object instead) {
-        if (CATALOGUE.isAdded(key) || (!standsIn && TLS_SWITCH.matcher(key).matches())) {
+        boolean protects = TLS_SWITCH.matcher(key).matches();
+        if (CATALOGUE.isAdded(key) || (protects && !standsIn)) {
             fault(key, value, right);
         } else {
-            warnings.add(key + " is '" + value + "': " + right + ". Using " + instead + " instead");
+            warnings.add(key + " is '" + value + "': " + right + ". Using " + instead + " instead"
+                    + (protects ? ", as a Go peer does, so THIS PROTECTION IS OFF" : ""));
         }
     }
 
@@ -255,6 +260,11 @@ public final class Settings {
 
     /** A whole number from {@code least} on. What cannot be read is zero, as in Fabric, and zero stands for the default if it is too small. */
     public int number(String key, int otherwise, int least) {
+        return number(key, otherwise, least, "0");
+    }
+
+    /** @param zero what a warning calls the result 0 */
+    private int number(String key, int otherwise, int least, String zero) {
         String text = stripped(key);
         if (text.isEmpty()) {
             return otherwise;
@@ -262,10 +272,13 @@ public final class Settings {
         Optional<Long> read = ViperValues.number(text, !isOverridden(key));
         long value = read.orElse(0L);
         int used = value < least ? otherwise : (int) Math.min(value, LARGEST_COUNT);
+        String shown = used == 0 ? zero : Integer.toString(used);
         if (read.isEmpty()) {
-            tolerate(key, text, "it must be a whole number, such as " + otherwise, used);
+            tolerate(key, text, "it must be a whole number, such as " + otherwise, shown);
+        } else if (SMALLER_THAN_IT_LOOKS.matcher(text).matches()) {
+            tolerate(key, text, "it must be a whole number without a point or a leading zero", shown);
         } else if (value < least && value != 0) {
-            tolerate(key, text, "it must be at least " + least, used);
+            tolerate(key, text, "it must be at least " + least, shown);
         }
         return used;
     }
@@ -277,7 +290,7 @@ public final class Settings {
 
     /** How much there may be at once; zero stands for any number, as in Fabric. */
     public int limit(String key, int otherwise) {
-        int value = number(key, otherwise, 0);
+        int value = number(key, otherwise, 0, "no limit");
         return value == 0 ? Integer.MAX_VALUE : value;
     }
 

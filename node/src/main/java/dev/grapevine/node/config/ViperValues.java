@@ -62,9 +62,9 @@ final class ViperValues {
         };
     }
 
-    /** Unlike a Go peer, this also accepts a unit, as in {@code 100MB}. */
+    /** Unlike a Go peer, this also accepts a unit, as in {@code 100MB}, and a leading zero does not make a size octal. */
     static Optional<Long> size(String text, boolean inFile) {
-        return number(text, inFile).or(() -> bytesWithUnit(text)).filter(value -> value >= 0);
+        return bytesWithUnit(text).or(() -> number(text, inFile)).filter(value -> value >= 0);
     }
 
     private static Optional<Long> bytesWithUnit(String text) {

@@ -19,8 +19,8 @@ public final class YamlTree {
     private static final Pattern LINE = Pattern.compile(", line (\\d+), column");
 
     /** The keys that have a list of mappings. Viper takes a single mapping for a list of one. */
-    private static final Pattern LISTS =
-            Pattern.compile("(?i)chaincode\\.externalBuilders|peer\\.deliveryclient\\.addressOverrides");
+    private static final Pattern LISTS = Pattern.compile(
+            "(?i)chaincode\\.externalBuilders|peer\\.deliveryclient\\.addressOverrides|peer\\.BCCSP\\.PKCS11\\.KeyIds");
 
     private YamlTree() {}
 

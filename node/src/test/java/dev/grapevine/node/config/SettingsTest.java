@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.discovery.DiscoveryConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,6 +175,47 @@ class SettingsTest {
         assertThat(settings.flag(key, true)).isFalse();
         assertThat(settings.faults()).hasSize(faults);
         assertThat(settings.warnings()).hasSize(1 - faults);
+    }
+
+    @Test
+    void saysThatAnUnreadableValueSwitchesAProtectionOff() {
+        Settings tls = inVariable("peer.tls.clientAuthRequired", "ture");
+        tls.standInForGoPeer();
+        tls.flag("peer.tls.clientAuthRequired", false);
+        Settings limit = inVariable("key", "25OO");
+        limit.limit("key", 2500);
+
+        assertThat(tls.warnings()).singleElement().asString().contains("THIS PROTECTION IS OFF");
+        assertThat(limit.warnings()).singleElement().asString().endsWith("Using no limit instead");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.000, 10", "0100, 64", "1.5, 1", "0.5, 0"})
+    void warnsOfANumberThatIsSmallerThanItLooksAndNeverPrunesByIt(String text, int read) {
+        Settings settings =
+                new Settings(Map.of("key", text, "ledger.retention.blocks", text), Map.of(), Path.of("core.yaml"));
+
+        assertThat(settings.number("key", 7, 0)).isEqualTo(read);
+        settings.number("ledger.retention.blocks", 0, 0);
+
+        assertThat(settings.warnings()).singleElement().asString().endsWith("Using " + read + " instead");
+        assertThat(settings.faults()).singleElement().asString().startsWith("ledger.retention.blocks is");
+    }
+
+    @Test
+    void readsASizeWithALeadingZeroAsDecimal() {
+        assertThat(with("010000000").size("key", 1)).isEqualTo(10_000_000);
+    }
+
+    @Test
+    void takesASingleKeyIdForAListOfOne(@TempDir Path directory) throws Exception {
+        String ski = "ab".repeat(32);
+        Path file = Files.writeString(
+                directory.resolve("core.yaml"),
+                "peer: {BCCSP: {Default: PKCS11, PKCS11: {KeyIds: {SKI: " + ski + ", ID: key1}}}}");
+
+        assertThat(((Pkcs11Settings) BccspReader.read(Settings.read(file, Map.of()))).keyIds())
+                .containsEntry(ski, "key1");
     }
 
     private static Settings with(Object value) {
