@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Durations as Go writes them: {@code 300ms}, {@code 1m30s}, {@code 1.5h}. */
 public final class GoDuration {
     private static final Pattern PART =
-            Pattern.compile("(\\d{1,19}(?:\\.\\d{0,18})?|\\.\\d{1,18})(ns|us|µs|μs|ms|s|m|h)");
+            Pattern.compile("(?=\\.?\\d)(\\d*+)(?:\\.(0*+\\d{0,18})\\d*+)?+(ns|us|µs|μs|ms|s|m|h)");
     private static final Map<String, Long> NANOS = Map.of(
             "ns", 1L,
             "us", 1_000L,
@@ -22,7 +22,6 @@ public final class GoDuration {
             "m", 60_000_000_000L,
             "h", 3_600_000_000_000L);
 
-    private static final int LONGEST_TEXT = 100;
     private static final BigDecimal SIXTY = BigDecimal.valueOf(60);
 
     private GoDuration() {}
@@ -33,18 +32,28 @@ public final class GoDuration {
             return Optional.of(Duration.ZERO);
         }
         Matcher part = PART.matcher(text);
-        BigDecimal nanos = BigDecimal.ZERO;
-        int begin = text.startsWith("+") ? 1 : 0;
-        int end = begin;
-        while (end < Math.min(text.length(), LONGEST_TEXT) && part.find(end) && part.start() == end) {
-            nanos = nanos.add(new BigDecimal(part.group(1))
-                    .multiply(BigDecimal.valueOf(Objects.requireNonNull(NANOS.get(part.group(2))))));
-            end = part.end();
+        long nanos = 0;
+        int end = text.startsWith("+") ? 1 : 0;
+        try {
+            do {
+                if (!part.region(end, text.length()).lookingAt()) {
+                    return Optional.empty();
+                }
+                nanos = Math.addExact(nanos, nanos(part));
+                end = part.end();
+            } while (end < text.length());
+        } catch (ArithmeticException | NumberFormatException tooLong) {
+            return Optional.empty();
         }
-        boolean whole = end == text.length() && end > begin;
-        return whole && nanos.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0
-                ? Optional.of(Duration.ofNanos(nanos.longValue()))
-                : Optional.empty();
+        return Optional.of(Duration.ofNanos(nanos));
+    }
+
+    /** Go computes the fraction in floating point, and rounds each part down. */
+    private static long nanos(Matcher part) {
+        long unit = Objects.requireNonNull(NANOS.get(part.group(3)));
+        String fraction = Objects.requireNonNullElse(part.group(2), "");
+        double fractionNanos = (double) Long.parseLong("0" + fraction) * (unit / Math.pow(10, fraction.length()));
+        return Math.addExact(Math.multiplyExact(Long.parseLong("0" + part.group(1)), unit), (long) fractionNanos);
     }
 
     /** Writes a duration for a log line or a message, in the syntax of the settings and without parts that are zero. */

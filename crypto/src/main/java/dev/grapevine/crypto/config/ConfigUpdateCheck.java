@@ -3,6 +3,7 @@ package dev.grapevine.crypto.config;
 import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignatureSet;
@@ -52,12 +53,12 @@ record ConfigUpdateCheck(ChannelConfig current) {
     ConfigGroup result(Envelope configUpdate) throws RefusedException {
         try {
             ConfigUpdateEnvelope signed = unwrap(configUpdate);
-            ConfigUpdate update = ConfigUpdate.parseFrom(signed.getConfigUpdate());
+            ConfigUpdate update = GoProtobuf.parse(ConfigUpdate.getDefaultInstance(), signed.getConfigUpdate());
             require(
                     update.getChannelId().equals(current.channel().name()),
                     "wrong-channel",
                     "the update is for channel '" + update.getChannelId() + "', not for " + current.channel());
-            return apply(update, current.signatures(signatures(signed)));
+            return apply(update, SignatureSet.ofAll(signatures(signed), current.msps()::deserialize));
         } catch (InvalidProtocolBufferException e) {
             throw new RefusedException("malformed-config-update", String.valueOf(e.getMessage()));
         }
@@ -65,21 +66,23 @@ record ConfigUpdateCheck(ChannelConfig current) {
 
     private static ConfigUpdateEnvelope unwrap(Envelope configUpdate)
             throws RefusedException, InvalidProtocolBufferException {
-        Payload payload = Payload.parseFrom(configUpdate.getPayload());
-        int type =
-                ChannelHeader.parseFrom(payload.getHeader().getChannelHeader()).getType();
+        Payload payload = GoProtobuf.parse(Payload.getDefaultInstance(), configUpdate.getPayload());
+        int type = GoProtobuf.parse(
+                        ChannelHeader.getDefaultInstance(), payload.getHeader().getChannelHeader())
+                .getType();
         require(
                 payload.hasHeader() && type == HeaderType.CONFIG_UPDATE_VALUE,
                 "no-config-update",
                 "the last update is an envelope of type " + type);
-        return ConfigUpdateEnvelope.parseFrom(payload.getData());
+        return GoProtobuf.parse(ConfigUpdateEnvelope.getDefaultInstance(), payload.getData());
     }
 
     private static List<SignedData> signatures(ConfigUpdateEnvelope signed) throws InvalidProtocolBufferException {
         List<SignedData> signatures = new ArrayList<>();
         for (ConfigSignature signature : signed.getSignaturesList()) {
             signatures.add(new SignedData(
-                    SignatureHeader.parseFrom(signature.getSignatureHeader()).getCreator(),
+                    GoProtobuf.parse(SignatureHeader.getDefaultInstance(), signature.getSignatureHeader())
+                            .getCreator(),
                     signature.getSignatureHeader().concat(signed.getConfigUpdate()),
                     signature.getSignature()));
         }

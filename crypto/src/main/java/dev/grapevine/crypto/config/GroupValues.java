@@ -2,7 +2,9 @@ package dev.grapevine.crypto.config;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.proto.RefusedException;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
@@ -26,10 +28,11 @@ final class GroupValues {
         return group.containsValues(key);
     }
 
-    <T> T read(String key, Parser<T> parser) throws RefusedException {
+    <T extends Message> T read(String key, Parser<T> parser) throws RefusedException {
         ConfigValue value = group.getValuesMap().get(key);
         try {
-            return parser.parseFrom(value == null ? ByteString.EMPTY : value.getValue());
+            T empty = parser.parseFrom(ByteString.EMPTY);
+            return value == null ? empty : GoProtobuf.parse(empty, value.getValue());
         } catch (InvalidProtocolBufferException e) {
             throw new RefusedException("malformed-config-value", path + "/" + key + ": " + e.getMessage());
         }

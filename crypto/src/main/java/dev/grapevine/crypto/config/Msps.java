@@ -4,6 +4,7 @@ import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
@@ -72,7 +73,8 @@ public final class Msps {
     /** Has an identity read by the MSP it names; says nothing yet about its being valid. */
     public Verdict<Identity> deserialize(ByteString serialized) {
         try {
-            String id = SerializedIdentity.parseFrom(serialized).getMspid();
+            String id = GoProtobuf.parse(SerializedIdentity.getDefaultInstance(), serialized)
+                    .getMspid();
             Msp msp = id.isEmpty() ? null : byId.get(new MspId(id));
             return msp == null
                     ? Verdict.rejected("unknown-organisation", "the channel has no MSP '" + id + "'")

@@ -40,6 +40,8 @@ final class OrdererReader {
         GroupValues values = new GroupValues(PATH, group, VALUES);
         ConsensusType consensus = values.read("ConsensusType", ConsensusType.parser());
         values.read("ChannelRestrictions", ChannelRestrictions.parser());
+        // The deprecated list of brokers has the same form as a list of addresses.
+        values.read("KafkaBrokers", OrdererAddresses.parser());
         OrdererSection.BatchLimits batch = batch(values);
         SortedMap<String, OrdererSection.Organisation> organisations = new TreeMap<>();
         for (Map.Entry<String, ConfigGroup> entry : group.getGroupsMap().entrySet()) {

@@ -31,12 +31,12 @@ final class Authorities {
     }
 
     /** Those of a configuration, each checked: it is an authority, has a key identifier, a chain, and is not revoked. */
-    static Authorities of(FabricMSPConfig config, MspVersion version, IdentifierHash hash) throws RefusedException {
+    static Authorities of(FabricMSPConfig config, IdentifierHash hash) throws RefusedException {
         if (config.getRootCertsCount() == 0) {
             throw new RefusedException("no-root", "expected at least one root CA certificate");
         }
-        List<Certificate> roots = parse(config.getRootCertsList(), version);
-        List<Certificate> intermediates = parse(config.getIntermediateCertsList(), version);
+        List<Certificate> roots = parseWithKnownKeys(config.getRootCertsList());
+        List<Certificate> intermediates = parseWithKnownKeys(config.getIntermediateCertsList());
         Authorities raw = new Authorities(roots, intermediates, List.of(), hash);
         List<RevocationList> revocations = new ArrayList<>();
         List<Certificate> sanitisedRoots = raw.sanitised(roots);
@@ -68,10 +68,10 @@ final class Authorities {
         return List.copyOf(certificates);
     }
 
-    private static List<Certificate> parse(List<ByteString> pems, MspVersion version) throws RefusedException {
+    private static List<Certificate> parseWithKnownKeys(List<ByteString> pems) throws RefusedException {
         List<Certificate> certificates = parse(pems);
         for (Certificate certificate : certificates) {
-            PublicKeys.demandImportable(certificate.publicKey(), version);
+            certificate.demandKnownKey();
         }
         return certificates;
     }

@@ -1,80 +1,155 @@
 package dev.grapevine.crypto.msp;
 
+import static dev.grapevine.crypto.sign.DerCursor.BIT_STRING;
+import static dev.grapevine.crypto.sign.DerCursor.BOOLEAN;
+import static dev.grapevine.crypto.sign.DerCursor.INTEGER;
+import static dev.grapevine.crypto.sign.DerCursor.OCTET_STRING;
+import static dev.grapevine.crypto.sign.DerCursor.SEQUENCE;
+import static dev.grapevine.crypto.sign.DerCursor.demand;
+
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.proto.RefusedException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.bouncycastle.asn1.ASN1Encodable;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.Extensions;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.asn1.x509.NameConstraints;
 import org.jspecify.annotations.Nullable;
 
-/** The extensions of a certificate, as far as they decide whether a chain holds. */
+/** The extensions of a certificate. Each one that Go knows must have the form that Go demands, whether or not it is used later. */
 final class CertificateExtensions {
-    /** The extensions that Go's verification handles; any other critical extension refuses the certificate. */
-    private static final Set<ASN1ObjectIdentifier> HANDLED = Set.of(
-            Extension.subjectKeyIdentifier,
-            Extension.keyUsage,
-            Extension.subjectAlternativeName,
-            Extension.basicConstraints,
-            Extension.nameConstraints,
-            Extension.cRLDistributionPoints,
-            Extension.certificatePolicies,
-            Extension.authorityKeyIdentifier,
-            Extension.extendedKeyUsage,
-            Extension.authorityInfoAccess);
+    private static final String SUBJECT_KEY_IDENTIFIER = "2.5.29.14";
+    private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35";
+    private static final String AUTHORITY_INFORMATION = "1.3.6.1.5.5.7.1.1";
+    private static final Set<String> NEVER_CRITICAL =
+            Set.of(SUBJECT_KEY_IDENTIFIER, AUTHORITY_KEY_IDENTIFIER, AUTHORITY_INFORMATION);
+    private static final Set<String> SERVER_OR_ANY_PURPOSE = Set.of("1.3.6.1.5.5.7.3.1", "2.5.29.37.0");
 
-    private final @Nullable Extensions extensions;
-    private final @Nullable BasicConstraints basicConstraints;
-    private final int pathLength;
-    private final @Nullable ASN1OctetString keyIdentifier;
-    private final @Nullable KeyUsage keyUsage;
-    private final @Nullable ExtendedKeyUsage extendedKeyUsage;
-    private final @Nullable GeneralNames alternativeNames;
-    private final @Nullable NameConstraints nameConstraints;
+    private static final int KEY_IDENTIFIER = 0x80;
+    private static final int FIRST_STRUCTURE = 0xa0;
+    /** Go reads nine bits of the key usage. These are their places in its first two bytes. */
+    private static final int KNOWN_USAGES = 0xff80;
 
-    /** Reads all that is asked for later, so that a malformed extension shows here, with one of many unchecked exceptions. */
-    CertificateExtensions(@Nullable Extensions extensions) {
-        this.extensions = extensions;
-        basicConstraints = BasicConstraints.getInstance(value(Extension.basicConstraints));
-        pathLength = basicConstraints == null || basicConstraints.getPathLenConstraintInteger() == null
-                ? Integer.MAX_VALUE
-                : basicConstraints.getPathLenConstraintInteger().intValueExact();
-        keyIdentifier = ASN1OctetString.getInstance(value(Extension.subjectKeyIdentifier));
-        keyUsage = KeyUsage.getInstance(value(Extension.keyUsage));
-        extendedKeyUsage = ExtendedKeyUsage.getInstance(value(Extension.extendedKeyUsage));
-        alternativeNames = GeneralNames.getInstance(value(Extension.subjectAlternativeName));
-        nameConstraints = NameConstraints.getInstance(value(Extension.nameConstraints));
+    private static final int SIGNS_CERTIFICATES = 0x0400;
+
+    private final CertificatePolicies policies = new CertificatePolicies();
+    private boolean hasBasicConstraints;
+    private boolean isCa;
+    private long pathLength = Long.MAX_VALUE;
+    private int keyUsage;
+    private boolean permitsServerAuthentication = true;
+    private ByteString authorityKeyIdentifier = ByteString.EMPTY;
+    private @Nullable ByteString subjectKeyIdentifier;
+    private @Nullable AlternativeNames alternativeNames;
+    private @Nullable NameConstraints nameConstraints;
+    private @Nullable String unhandledCritical;
+
+    /** Reads the content of the sequence of extensions. Nothing changes afterwards. */
+    CertificateExtensions(ByteString content) throws RefusedException {
+        Set<String> seen = new HashSet<>();
+        for (DerCursor in = new DerCursor(content); !in.isAtEnd(); ) {
+            DerCursor extension = in.enter(SEQUENCE);
+            String oid = extension.dottedIdentifier();
+            boolean critical = extension.isAt(BOOLEAN) && extension.flag();
+            demand(seen.add(oid), "an extension occurs twice");
+            demand(!critical || !NEVER_CRITICAL.contains(oid), "an extension must not be critical");
+            boolean handled = read(oid, extension.content(OCTET_STRING));
+            if (critical && !handled) {
+                unhandledCritical = oid;
+            }
+        }
     }
 
-    private @Nullable ASN1Encodable value(ASN1ObjectIdentifier oid) {
-        return extensions == null ? null : extensions.getExtensionParsedValue(oid);
+    /** Returns whether Go handles the extension. */
+    private boolean read(String oid, ByteString value) throws RefusedException {
+        DerCursor in = new DerCursor(value);
+        switch (oid) {
+            case SUBJECT_KEY_IDENTIFIER -> subjectKeyIdentifier = in.content(OCTET_STRING);
+            case "2.5.29.15" -> readKeyUsage(value);
+            case "2.5.29.17" -> {
+                alternativeNames = AlternativeNames.of(value);
+                return !alternativeNames.isEmpty();
+            }
+            case "2.5.29.19" -> readBasicConstraints(in.enter(SEQUENCE));
+            case "2.5.29.30" -> {
+                nameConstraints = NameConstraints.of(in);
+                return nameConstraints.areAllKnown();
+            }
+            case "2.5.29.31" -> checkDistributionPoints(in.enter(SEQUENCE));
+            case "2.5.29.32" -> policies.readPolicies(in.enter(SEQUENCE));
+            case "2.5.29.33" -> policies.readMappings(in.enter(SEQUENCE));
+            case AUTHORITY_KEY_IDENTIFIER -> authorityKeyIdentifier = optional(in.enter(SEQUENCE), KEY_IDENTIFIER);
+            case "2.5.29.36" -> policies.readConstraints(in.enter(SEQUENCE));
+            case "2.5.29.37" -> readPurposes(in.enter(SEQUENCE));
+            case "2.5.29.54" -> policies.readInhibitAny(in);
+            case AUTHORITY_INFORMATION -> checkAuthorityInformation(in.enter(SEQUENCE));
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static ByteString optional(DerCursor in, int tag) throws RefusedException {
+        return in.isAt(tag) ? in.content(tag) : ByteString.EMPTY;
+    }
+
+    private void readKeyUsage(ByteString value) throws RefusedException {
+        new DerCursor(value).bits();
+        byte[] content = new DerCursor(value).content(BIT_STRING).toByteArray();
+        keyUsage = ByteBuffer.wrap(Arrays.copyOfRange(content, 1, 3)).getShort() & KNOWN_USAGES;
+    }
+
+    private void readBasicConstraints(DerCursor in) throws RefusedException {
+        hasBasicConstraints = true;
+        isCa = in.isAt(BOOLEAN) && in.flag();
+        if (in.isAt(INTEGER)) {
+            pathLength = in.smallInteger();
+            demand(pathLength >= 0, "the path length constraint is negative");
+        }
+    }
+
+    private void readPurposes(DerCursor in) throws RefusedException {
+        permitsServerAuthentication = in.isAtEnd();
+        while (!in.isAtEnd()) {
+            permitsServerAuthentication |= SERVER_OR_ANY_PURPOSE.contains(in.dottedIdentifier());
+        }
+    }
+
+    private static void checkDistributionPoints(DerCursor in) throws RefusedException {
+        while (!in.isAtEnd()) {
+            DerCursor point = in.enter(SEQUENCE);
+            if (point.isAt(FIRST_STRUCTURE)) {
+                DerCursor names = point.enter(FIRST_STRUCTURE).enter(FIRST_STRUCTURE);
+                while (names.isAt(AlternativeNames.URI)) {
+                    names.element();
+                }
+            }
+        }
+    }
+
+    private static void checkAuthorityInformation(DerCursor in) throws RefusedException {
+        while (!in.isAtEnd()) {
+            DerCursor access = in.enter(SEQUENCE);
+            access.identifier();
+            optional(access, AlternativeNames.URI);
+        }
     }
 
     boolean isCa() {
-        return basicConstraints != null && basicConstraints.isCA();
+        return isCa;
     }
 
     /** How many certificate authorities may stand between this one and the leaf. */
-    int pathLength() {
+    long pathLength() {
         return pathLength;
     }
 
     /** @throws RefusedException if this is no certificate authority, or one that may not sign certificates */
     void demandMaySignCertificates(int certificateVersion) throws RefusedException {
-        boolean leaf = basicConstraints == null ? certificateVersion == 3 : !basicConstraints.isCA();
-        boolean forbidden = keyUsage != null && !keyUsage.hasUsages(KeyUsage.keyCertSign);
+        boolean leaf = hasBasicConstraints ? !isCa : certificateVersion == 3;
+        boolean forbidden = keyUsage != 0 && (keyUsage & SIGNS_CERTIFICATES) == 0;
         if (leaf || forbidden) {
             throw new RefusedException("no-authority", "the issuer is not entitled to sign certificates");
         }
@@ -82,55 +157,35 @@ final class CertificateExtensions {
 
     /** Whether TLS servers may use this certificate, which is what Go's verification asks for unless told otherwise. */
     boolean permitsServerAuthentication() {
-        return extendedKeyUsage == null
-                || extendedKeyUsage.hasKeyPurposeId(KeyPurposeId.id_kp_serverAuth)
-                || extendedKeyUsage.hasKeyPurposeId(KeyPurposeId.anyExtendedKeyUsage);
+        return permitsServerAuthentication;
     }
 
     Optional<ByteString> subjectKeyIdentifier() {
-        return Optional.ofNullable(keyIdentifier).map(id -> ByteString.copyFrom(id.getOctets()));
+        return Optional.ofNullable(subjectKeyIdentifier);
     }
 
-    /** The raw subject alternative names, for comparing certificates; empty bytes if there are none. */
-    ByteString alternativeNameBytes() {
-        Extension names = extensions == null ? null : extensions.getExtension(Extension.subjectAlternativeName);
-        return names == null
-                ? ByteString.EMPTY
-                : ByteString.copyFrom(names.getExtnValue().getOctets());
+    /** The bytes are empty if the certificate does not name its issuer's key. */
+    ByteString authorityKeyIdentifier() {
+        return authorityKeyIdentifier;
     }
 
-    List<GeneralName> alternativeNames() {
-        return alternativeNames == null ? List.of() : List.of(alternativeNames.getNames());
-    }
-
-    boolean hasAlternativeNames() {
-        return alternativeNames != null;
+    Optional<AlternativeNames> alternativeNames() {
+        return Optional.ofNullable(alternativeNames);
     }
 
     Optional<NameConstraints> nameConstraints() {
         return Optional.ofNullable(nameConstraints);
     }
 
-    /** @throws RefusedException if a critical extension is one that nobody here knows the meaning of */
-    void demandAllCriticalHandled() throws RefusedException {
-        if (extensions == null) {
-            return;
-        }
-        for (ASN1ObjectIdentifier oid : extensions.getCriticalExtensionOIDs()) {
-            boolean unusableNames = oid.equals(Extension.subjectAlternativeName)
-                    && alternativeNames().stream().noneMatch(CertificateExtensions::isUsableName);
-            if (!HANDLED.contains(oid) || unusableNames) {
-                throw new RefusedException("unhandled-critical-extension", "the extension " + oid + " is critical");
-            }
-        }
+    CertificatePolicies policies() {
+        return policies;
     }
 
-    private static boolean isUsableName(GeneralName name) {
-        return Arrays.asList(
-                        GeneralName.rfc822Name,
-                        GeneralName.dNSName,
-                        GeneralName.uniformResourceIdentifier,
-                        GeneralName.iPAddress)
-                .contains(name.getTagNo());
+    /** @throws RefusedException if a critical extension is one that Go does not handle */
+    void demandAllCriticalHandled() throws RefusedException {
+        if (unhandledCritical != null) {
+            throw new RefusedException(
+                    "unhandled-critical-extension", "the extension " + unhandledCritical + " is critical");
+        }
     }
 }

@@ -2,21 +2,26 @@ package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.RefusedException;
+import dev.grapevine.proto.Verdict;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Finds the chains from a certificate up to trusted roots, as Go's verification does: names are matched byte by byte, all
- * of a chain is judged at one instant (a second after the certificate's own NotBefore), and nothing is asked of policies or
+ * of a chain is judged at one instant (a second after the certificate's own NotBefore), and nothing is asked of
  * revocation. The platform's own path builder asks other questions and so comes to other answers.
  */
 final class ChainBuilder {
     private static final int MAX_SIGNATURE_CHECKS = 100;
+    /** Go takes this instant for "no time given", and reads the clock instead. */
+    private static final Instant GO_ZERO_TIME = Instant.parse("0001-01-01T00:00:00Z");
 
     private final Set<Certificate> roots;
     private final Map<ByteString, List<Certificate>> rootsByName;
@@ -43,21 +48,23 @@ final class ChainBuilder {
      * @throws RefusedException if there is none, or more than one, so that it would be unclear who vouches for it
      */
     List<Certificate> onlyChain(Certificate leaf) throws RefusedException {
-        Search search = new Search(leaf.notBefore().plusSeconds(1));
+        Instant at = leaf.notBefore().plusSeconds(1);
+        Search search = new Search(at.equals(GO_ZERO_TIME) ? Instant.now() : at);
         List<List<Certificate>> chains = search.chains(leaf);
         if (chains.isEmpty()) {
             throw new RefusedException("unknown-authority", leaf + " has no chain to a root" + search.hint());
         }
+        List<Verdict<List<Certificate>>> judged =
+                chains.stream().map(chain -> Verdict.of(() -> usable(chain))).toList();
         List<List<Certificate>> usable =
-                chains.stream().filter(ChainBuilder::permitsUse).toList();
+                judged.stream().flatMap(each -> each.accepted().stream()).toList();
         if (usable.isEmpty()) {
-            throw new RefusedException(
-                    "extended-key-usage", "extended key usages of " + leaf + " or of its chain exclude serverAuth");
+            throw new RefusedException(judged.get(0).rejection());
         }
         if (usable.size() > 1) {
             throw new RefusedException("ambiguous-chain", ambiguity(usable.get(0), usable.get(1)));
         }
-        NameRestrictions.demandAlternativeNames(usable.get(0));
+        NameConstraints.demandAlternativeNames(usable.get(0));
         return usable.get(0);
     }
 
@@ -80,8 +87,15 @@ final class ChainBuilder {
                 + " intermediatecerts) until the first expires at " + older.notAfter();
     }
 
-    private static boolean permitsUse(List<Certificate> chain) {
-        return chain.stream().allMatch(certificate -> certificate.extensions().permitsServerAuthentication());
+    private static List<Certificate> usable(List<Certificate> chain) throws RefusedException {
+        CertificatePolicies.demandSatisfied(chain);
+        if (!chain.stream().allMatch(certificate -> certificate.extensions().permitsServerAuthentication())) {
+            throw new RefusedException(
+                    "extended-key-usage",
+                    "extended key usages of " + chain.get(0) + " or of its chain exclude serverAuth");
+        }
+        NameConstraints.demandSatisfied(chain);
+        return chain;
     }
 
     private enum Place {
@@ -115,17 +129,17 @@ final class ChainBuilder {
         }
 
         private void extend(List<Certificate> chain) {
-            ByteString issuer = chain.get(chain.size() - 1).issuer();
-            for (Certificate root : rootsByName.getOrDefault(issuer, List.of())) {
+            Certificate child = chain.get(chain.size() - 1);
+            for (Certificate root : candidates(rootsByName, child)) {
                 consider(chain, root, Place.ROOT);
             }
-            for (Certificate intermediate : intermediatesByName.getOrDefault(issuer, List.of())) {
+            for (Certificate intermediate : candidates(intermediatesByName, child)) {
                 consider(chain, intermediate, Place.INTERMEDIATE);
             }
         }
 
         private void consider(List<Certificate> chain, Certificate candidate, Place place) {
-            if (chain.stream().anyMatch(link -> isSameEntity(link, candidate)) || ++checks > MAX_SIGNATURE_CHECKS) {
+            if (++checks > MAX_SIGNATURE_CHECKS || isInChain(candidate, chain)) {
                 return;
             }
             try {
@@ -152,7 +166,6 @@ final class ChainBuilder {
                         certificate + " is valid from " + certificate.notBefore() + " to " + certificate.notAfter()
                                 + ", but the chain is validated as of " + at);
             }
-            NameRestrictions.demandAllowed(certificate, below);
             if (place == Place.INTERMEDIATE && !certificate.isCa()) {
                 throw new RefusedException("no-authority", certificate + " is not a CA certificate");
             }
@@ -163,11 +176,35 @@ final class ChainBuilder {
         }
     }
 
-    private static boolean isSameEntity(Certificate one, Certificate other) {
-        return one.subject().equals(other.subject())
-                && one.publicKeyInfo().equals(other.publicKeyInfo())
-                && one.extensions()
-                        .alternativeNameBytes()
-                        .equals(other.extensions().alternativeNameBytes());
+    /** Returns the possible issuers, those with the matching key identifier first. The order matters when the search gives up. */
+    private static List<Certificate> candidates(Map<ByteString, List<Certificate>> byName, Certificate child) {
+        ByteString wanted = child.extensions().authorityKeyIdentifier();
+        return byName.getOrDefault(child.issuer(), List.of()).stream()
+                .sorted(Comparator.comparingInt(candidate -> mismatch(candidate, wanted)))
+                .toList();
+    }
+
+    private static int mismatch(Certificate candidate, ByteString wanted) {
+        ByteString own = candidate.extensions().subjectKeyIdentifier().orElse(ByteString.EMPTY);
+        if (own.equals(wanted)) {
+            return 0;
+        }
+        return own.isEmpty() || wanted.isEmpty() ? 1 : 2;
+    }
+
+    /** Whether the chain has a certificate with the same subject, key and alternative names. Go stops at one that differs only in having any. */
+    private static boolean isInChain(Certificate candidate, List<Certificate> chain) {
+        Optional<ByteString> names = candidate.extensions().alternativeNames().map(AlternativeNames::der);
+        for (Certificate link : chain) {
+            if (link.subject().equals(candidate.subject())
+                    && link.publicKeyInfo().equals(candidate.publicKeyInfo())) {
+                Optional<ByteString> others =
+                        link.extensions().alternativeNames().map(AlternativeNames::der);
+                if (others.equals(names) || others.isPresent() != names.isPresent()) {
+                    return others.equals(names);
+                }
+            }
+        }
+        return false;
     }
 }

@@ -2,6 +2,9 @@ package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.GoProtobuf;
+import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.sign.Ed25519Verifier;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.KnownSignatures;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -12,7 +15,6 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
 import java.nio.file.Path;
-import java.security.PublicKey;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The membership service provider of one organisation: who its members are, according to one configuration. Immutable and
@@ -30,6 +34,8 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 public final class Msp {
     /** The reason to refuse an identity that says to be of another organisation than this MSP's. */
     public static final String OTHER_ORGANISATION = "other-organisation";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Msp.class);
 
     /** The only kind of MSP peers have; the other (Idemix) is for clients. */
     private static final int X509_TYPE = 0;
@@ -54,12 +60,25 @@ public final class Msp {
         this.provider = provider;
         hashes = HashFamily.named(config.getCryptoConfig().getSignatureHashFamily());
         identifiers = IdentifierHash.named(config.getCryptoConfig().getIdentityIdentifierHashFunction());
-        authorities = Authorities.of(config, version, identifiers);
+        authorities = Authorities.of(config, identifiers);
         tls = Authorities.ofTls(config, authorities);
         tlsAuthorityPems = Stream.concat(tls.roots().stream(), tls.intermediates().stream())
+                .filter(Msp::isUsableForTls)
                 .map(Certificate::pem)
                 .toList();
         rules = Rules.of(config, version, authorities);
+    }
+
+    /** Go accepts some certificates that the JDK cannot read. One of them must not take away the trust in all other TLS CAs. */
+    private static boolean isUsableForTls(Certificate authority) {
+        try {
+            return !new PemText(authority.toString(), authority.pem())
+                    .certificates()
+                    .isEmpty();
+        } catch (IllegalArgumentException e) {
+            LOG.warn("Ignoring a TLS CA that Java cannot read: {}", e.getMessage());
+            return false;
+        }
     }
 
     /** Sets an MSP up from its configuration in a channel; any fault in it refuses the MSP. */
@@ -69,7 +88,7 @@ public final class Msp {
                     "unsupported-msp", "MSP type " + config.getType() + "; peers have type " + X509_TYPE);
         }
         try {
-            return of(FabricMSPConfig.parseFrom(config.getConfig()), version, provider);
+            return of(GoProtobuf.parse(FabricMSPConfig.getDefaultInstance(), config.getConfig()), version, provider);
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-msp", "not a FabricMSPConfig: " + e.getMessage());
         }
@@ -102,7 +121,7 @@ public final class Msp {
             return Verdict.accepted(seen);
         }
         try {
-            return parse(SerializedIdentity.parseFrom(serialized), serialized);
+            return parse(GoProtobuf.parse(SerializedIdentity.getDefaultInstance(), serialized), serialized);
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-identity", "not a SerializedIdentity: " + e.getMessage());
         }
@@ -140,7 +159,7 @@ public final class Msp {
     }
 
     private Identity identity(PkiId pkiId, ByteString bytes, Certificate certificate) throws RefusedException {
-        PublicKeys.demandImportable(certificate.publicKey(), rules.version());
+        certificate.demandKnownKey();
         Identity identity = new Identity(this, pkiId, bytes, authorities.sanitise(certificate), rules);
         cache.put(bytes, identity);
         return identity;
@@ -156,7 +175,7 @@ public final class Msp {
         return tls.intermediates().stream().map(Certificate::pem).toList();
     }
 
-    /** PEM certificates of all authorities that may certify the organisation's TLS servers: roots, then intermediates. */
+    /** PEM certificates of all authorities that may certify the organisation's TLS servers: roots, then intermediates. Those that the JDK cannot read are left out. */
     public List<ByteString> tlsAuthorityPems() {
         return tlsAuthorityPems;
     }
@@ -175,14 +194,19 @@ public final class Msp {
     }
 
     /**
-     * With an unknown hash family no signature is valid: Fabric sets such an MSP up, too, and fails at each signature.
+     * Fabric sets an MSP with an unknown hash family up, and then finds no ECDSA signature valid. It never verifies a member's RSA signature.
      *
      * @throws RefusedException if nobody can check signatures with the certificate's key
      */
     PayloadVerifier verifier(Certificate certificate) throws RefusedException {
-        PublicKey key = certificate.publicKey();
+        if (certificate.key() instanceof CertifiedKey.Ed25519 edwards) {
+            return new Ed25519Verifier(edwards.point());
+        }
+        if (!(certificate.key() instanceof CertifiedKey.Ecdsa ecdsa) || hashes.isEmpty()) {
+            return (signature, payload) -> false;
+        }
         try {
-            return hashes.map(family -> provider.verifier(key, family)).orElse((signature, payload) -> false);
+            return provider.verifier(ecdsa.key(), hashes.get());
         } catch (IllegalArgumentException e) {
             throw new RefusedException("unsupported-key", certificate + ": " + e.getMessage());
         }

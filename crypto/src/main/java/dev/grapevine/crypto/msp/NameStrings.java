@@ -1,14 +1,17 @@
 package dev.grapevine.crypto.msp;
 
+import static dev.grapevine.crypto.sign.DerCursor.demand;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.proto.RefusedException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** The texts in the names of subjects and issuers, as far as Go's parser accepts them: a certificate with any other is none to Fabric. */
+/** Decodes the strings in the names of subjects and issuers as Go does. */
 final class NameStrings {
-    /** Asterisk and ampersand do not belong there, but occur in real certificates. */
-    private static final String PUNCTUATION = " '()+,-./:=?*&";
-
     private static final int UTF8 = 0x0c;
     private static final int NUMERIC = 0x12;
     private static final int PRINTABLE = 0x13;
@@ -16,60 +19,60 @@ final class NameStrings {
     private static final int IA5 = 0x16;
     private static final int BMP = 0x1e;
 
+    private static final Pattern NUMERIC_TEXT = Pattern.compile("[0-9 ]*");
+    /** Asterisk and ampersand do not belong there, but occur in real certificates. */
+    private static final Pattern PRINTABLE_TEXT = Pattern.compile("[0-9a-zA-Z '()+,./:=?*&-]*");
+
+    private static final Pattern ASCII_TEXT = Pattern.compile("\\p{ASCII}*");
+
     private NameStrings() {}
 
-    /** Whether a text, with its tag, is what its type says. */
-    static boolean isReadable(ByteString element) throws RefusedException {
+    /**
+     * Decodes a value, given with its tag. The result is empty if the value is of no string type that Go knows.
+     *
+     * @throws RefusedException if the string is not what its type says
+     */
+    static Optional<String> decode(ByteString element) throws RefusedException {
         int tag = element.byteAt(0) & 0xff;
-        ByteString text = new DerCursor(element).content(tag);
+        DerCursor in = new DerCursor(element);
         return switch (tag) {
-            case UTF8 -> text.isValidUtf8();
-            case NUMERIC -> areAll(text, character -> isDigit(character) || character == ' ');
-            case PRINTABLE -> areAll(text, NameStrings::isPrintable);
-            case T61 -> true;
-            case IA5 -> isAscii(text);
-            case BMP -> isBasicPlane(text);
-            default -> false;
+            case UTF8 -> Optional.of(utf8(in.content(tag)));
+            case NUMERIC -> Optional.of(matching(NUMERIC_TEXT, in.content(tag)));
+            case PRINTABLE -> Optional.of(matching(PRINTABLE_TEXT, in.content(tag)));
+            case T61 -> Optional.of(in.content(tag).toString(StandardCharsets.ISO_8859_1));
+            case IA5 -> Optional.of(ascii(in.content(tag)));
+            case BMP -> Optional.of(basicPlane(in.content(tag)));
+            default -> Optional.empty();
         };
     }
 
-    private interface Condition {
-        boolean holds(int character);
+    static String ascii(ByteString bytes) throws RefusedException {
+        return matching(ASCII_TEXT, bytes);
     }
 
-    private static boolean areAll(ByteString text, Condition condition) {
-        for (byte character : text) {
-            if (!condition.holds(character & 0xff)) {
-                return false;
-            }
-        }
-        return true;
+    private static String matching(Pattern allowed, ByteString bytes) throws RefusedException {
+        String text = bytes.toString(StandardCharsets.ISO_8859_1);
+        demand(allowed.matcher(text).matches(), "a name has a character that its string type does not allow");
+        return text;
     }
 
-    static boolean isAscii(ByteString text) {
-        return areAll(text, character -> character < 0x80);
+    private static String utf8(ByteString bytes) throws RefusedException {
+        demand(bytes.isValidUtf8(), "a name is not valid UTF-8");
+        return bytes.toStringUtf8();
     }
 
-    /** Two bytes for each character, none of them a surrogate or without a meaning for ever. */
-    private static boolean isBasicPlane(ByteString text) {
-        for (int index = 0; index + 1 < text.size(); index += 2) {
-            int character = (text.byteAt(index) & 0xff) << Byte.SIZE | (text.byteAt(index + 1) & 0xff);
-            boolean reserved = character >= 0xfffe || (character >= 0xfdd0 && character <= 0xfdef);
-            if (reserved || Character.isSurrogate((char) character)) {
-                return false;
-            }
-        }
-        return text.size() % 2 == 0;
+    /** Each character has two bytes, and is neither a surrogate nor a noncharacter. One terminating zero is dropped. */
+    private static String basicPlane(ByteString bytes) throws RefusedException {
+        String text = ByteBuffer.wrap(bytes.toByteArray()).asCharBuffer().toString();
+        demand(
+                bytes.size() % 2 == 0 && text.chars().noneMatch(NameStrings::isReserved),
+                "a name is not a valid BMPString");
+        return text.endsWith("\0") ? text.substring(0, text.length() - 1) : text;
     }
 
-    private static boolean isPrintable(int character) {
-        return isDigit(character)
-                || (character >= 'a' && character <= 'z')
-                || (character >= 'A' && character <= 'Z')
-                || PUNCTUATION.indexOf(character) >= 0;
-    }
-
-    private static boolean isDigit(int character) {
-        return character >= '0' && character <= '9';
+    private static boolean isReserved(int character) {
+        return character >= 0xfffe
+                || (character >= 0xfdd0 && character <= 0xfdef)
+                || Character.isSurrogate((char) character);
     }
 }

@@ -62,13 +62,13 @@ record NodeOus(boolean enforced, Map<NodeRole, OrganizationalUnit> units) {
     }
 
     /** @throws RefusedException unless the member's units give it exactly one role, by the right certifiers */
-    void demandOneRole(List<OrganizationalUnit> memberUnits) throws RefusedException {
+    void demandOneRole(List<OrganizationalUnit> memberUnits, MspVersion version) throws RefusedException {
         if (!enforced) {
             return;
         }
         int roles = 0;
         for (OrganizationalUnit own : memberUnits) {
-            Optional<OrganizationalUnit> unit = named(own.name());
+            Optional<OrganizationalUnit> unit = named(own.name(), version);
             if (unit.isEmpty() || roles > 1) {
                 continue;
             }
@@ -88,9 +88,11 @@ record NodeOus(boolean enforced, Map<NodeRole, OrganizationalUnit> units) {
         }
     }
 
-    /** If several roles share a name, the last of client, peer, admin, orderer counts. */
-    private Optional<OrganizationalUnit> named(String name) {
-        return units.values().stream().filter(unit -> unit.name().equals(name)).reduce((first, last) -> last);
+    /** If several roles share a name, the last of client, peer, admin, orderer counts. Before version 1.4.3, the first does. */
+    private Optional<OrganizationalUnit> named(String name, MspVersion version) {
+        return units.values().stream()
+                .filter(unit -> unit.name().equals(name))
+                .reduce((first, last) -> version.includes(MspVersion.V1_4_3) ? last : first);
     }
 
     static List<String> names(List<OrganizationalUnit> units) {

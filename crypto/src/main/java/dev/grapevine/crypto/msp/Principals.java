@@ -1,8 +1,13 @@
 package dev.grapevine.crypto.msp;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.CombinedPrincipal;
 import org.hyperledger.fabric.protos.common.MSPIdentityAnonymity;
@@ -12,23 +17,27 @@ import org.hyperledger.fabric.protos.common.OrganizationUnit;
 
 /** Decides whether an identity is what a principal of a policy asks for, under the rules of its own MSP. */
 record Principals(Identity identity, Rules rules) {
-    /** Principals within principals; Fabric sets no limit, the stack does. */
-    private static final int MAX_DEPTH = 100;
-
-    /** @throws RefusedException saying why it is not */
-    void demand(MSPPrincipal principal) throws RefusedException {
-        demand(principal, 0);
-    }
-
-    private void demand(MSPPrincipal principal, int depth) throws RefusedException {
+    /**
+     * Fabric sets no limit on the nesting of combined principals, so they are taken apart without recursion.
+     *
+     * @throws RefusedException saying why it is not
+     */
+    void demand(MSPPrincipal whole) throws RefusedException {
+        Deque<MSPPrincipal> open = new ArrayDeque<>(1);
         try {
-            switch (principal.getPrincipalClassification()) {
-                case ROLE -> demandRole(MSPRole.parseFrom(principal.getPrincipal()));
-                case ORGANIZATION_UNIT -> demandUnit(OrganizationUnit.parseFrom(principal.getPrincipal()));
-                case IDENTITY -> demandSame(principal);
-                case ANONYMITY -> demandAnonymity(MSPIdentityAnonymity.parseFrom(principal.getPrincipal()));
-                case COMBINED -> demandAll(CombinedPrincipal.parseFrom(principal.getPrincipal()), depth);
-                case UNRECOGNIZED -> throw unknown("classification " + principal.getPrincipalClassificationValue());
+            for (MSPPrincipal principal = whole; principal != null; principal = open.poll()) {
+                ByteString bytes = principal.getPrincipal();
+                switch (principal.getPrincipalClassification()) {
+                    case ROLE -> demandRole(GoProtobuf.parse(MSPRole.getDefaultInstance(), bytes));
+                    case ORGANIZATION_UNIT ->
+                        demandUnit(GoProtobuf.parse(OrganizationUnit.getDefaultInstance(), bytes));
+                    case IDENTITY -> demandSame(principal);
+                    case ANONYMITY ->
+                        demandAnonymity(GoProtobuf.parse(MSPIdentityAnonymity.getDefaultInstance(), bytes));
+                    case COMBINED ->
+                        open.addAll(parts(GoProtobuf.parse(CombinedPrincipal.getDefaultInstance(), bytes)));
+                    case UNRECOGNIZED -> throw unknown("classification " + principal.getPrincipalClassificationValue());
+                }
             }
         } catch (InvalidProtocolBufferException e) {
             throw new RefusedException("malformed-principal", "principal cannot be parsed: " + e.getMessage());
@@ -118,14 +127,10 @@ record Principals(Identity identity, Rules rules) {
         }
     }
 
-    private void demandAll(CombinedPrincipal combined, int depth) throws RefusedException {
+    private List<MSPPrincipal> parts(CombinedPrincipal combined) throws RefusedException {
         demandCombinable("a combined principal");
-        if (combined.getPrincipalsCount() == 0 || depth == MAX_DEPTH) {
-            throw new RefusedException("malformed-principal", "combines nothing, or more than " + MAX_DEPTH + " deep");
-        }
-        for (MSPPrincipal part : combined.getPrincipalsList()) {
-            demand(part, depth + 1);
-        }
+        RefusedException.require(combined.getPrincipalsCount() > 0, "malformed-principal", "combines nothing");
+        return combined.getPrincipalsList();
     }
 
     private void demandCombinable(String what) throws RefusedException {

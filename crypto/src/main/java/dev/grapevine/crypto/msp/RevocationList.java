@@ -1,59 +1,79 @@
 package dev.grapevine.crypto.msp;
 
+import static dev.grapevine.crypto.sign.DerCursor.BIT_STRING;
+import static dev.grapevine.crypto.sign.DerCursor.BOOLEAN;
+import static dev.grapevine.crypto.sign.DerCursor.INTEGER;
+import static dev.grapevine.crypto.sign.DerCursor.OBJECT_IDENTIFIER;
+import static dev.grapevine.crypto.sign.DerCursor.SEQUENCE;
+import static dev.grapevine.crypto.sign.DerCursor.SET;
+import static dev.grapevine.crypto.sign.DerCursor.demand;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.crypto.sign.EcdsaSignature;
 import dev.grapevine.proto.RefusedException;
+import dev.grapevine.proto.Verdict;
 import java.math.BigInteger;
-import java.security.GeneralSecurityException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
-import org.bouncycastle.asn1.x509.CertificateList;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.Extensions;
-import org.bouncycastle.asn1.x509.TBSCertList;
 
 /**
- * A certificate revocation list. Its dates are not looked at: what is listed is revoked from the moment the list is
- * configured.
+ * A certificate revocation list, read as by Go's {@code x509.ParseCRL}. Its dates and its issuer's name must be well-formed, but decide
+ * nothing: what is listed is revoked from the moment the list is configured.
  */
 final class RevocationList {
     static final String PEM_TYPE = "X509 CRL";
 
-    private final CertificateList list;
+    private static final ByteString PEM_START = ByteString.copyFromUtf8("-----BEGIN " + PEM_TYPE);
+    private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35";
+    private static final int KEY_IDENTIFIER = 0x80;
+    private static final int PRIMITIVE_ISSUER = 0x81;
+    private static final int CONSTRUCTED_SERIAL = 0xa2;
+
+    private final ByteString signed;
+    private final AlgorithmId algorithm;
     private final ByteString signature;
     private final Optional<ByteString> authority;
     private final Set<BigInteger> serials = new HashSet<>();
 
     private RevocationList(ByteString der) throws RefusedException {
-        try {
-            list = CertificateList.getInstance(Der.parse(der));
-            for (TBSCertList.CRLEntry entry : list.getRevokedCertificates()) {
-                serials.add(entry.getUserCertificate().getValue());
-            }
-            Extensions extensions = list.getTBSCertList().getExtensions();
-            authority = Optional.ofNullable(extensions)
-                    .map(all -> AuthorityKeyIdentifier.getInstance(
-                            all.getExtensionParsedValue(Extension.authorityKeyIdentifier)))
-                    .map(RevocationList::keyIdentifier);
-        } catch (RuntimeException e) {
-            throw new RefusedException("malformed-crl", "not a revocation list: " + e.getMessage());
+        Asn1Reader all = new Asn1Reader(der);
+        Asn1Reader list = all.enter(SEQUENCE);
+        demand(all.isAtEnd(), "it has trailing data");
+        signed = list.element();
+        algorithm = list.algorithm();
+        signature = canonical(algorithm, list.value().bits());
+        Asn1Reader in = new Asn1Reader(signed).enter(SEQUENCE);
+        checkHead(in);
+        if (in.isAt(SEQUENCE)) {
+            readEntries(in.enter(SEQUENCE));
         }
-        signature = canonical(ByteString.copyFrom(list.getSignature().getOctets()));
+        List<Asn1Reader.Extension> extensions = in.stepsInto(0, SEQUENCE) ? in.extensions() : List.of();
+        authority = extensions.stream()
+                .filter(extension -> extension.oid().equals(AUTHORITY_KEY_IDENTIFIER))
+                .findFirst()
+                .flatMap(extension ->
+                        Verdict.of(() -> keyIdentifier(extension.value())).accepted());
     }
 
-    /** Asks in a way that is deprecated since Bouncy Castle 1.82, since the programs around a node may have an older one. */
-    @SuppressWarnings("deprecation")
-    private static ByteString keyIdentifier(AuthorityKeyIdentifier authority) {
-        byte[] identifier = authority.getKeyIdentifier();
-        return identifier == null ? ByteString.EMPTY : ByteString.copyFrom(identifier);
+    /** Reads a text that begins with a PEM block of type X509 CRL, or plain DER. */
+    static RevocationList of(ByteString text) throws RefusedException {
+        Optional<Pem> block = text.startsWith(PEM_START) ? Pem.first(text) : Optional.empty();
+        try {
+            return new RevocationList(block.filter(found -> found.type().equals(PEM_TYPE))
+                    .map(Pem::content)
+                    .orElse(text));
+        } catch (RefusedException e) {
+            throw new RefusedException(
+                    "malformed-crl", "not a revocation list: " + e.rejection().detail());
+        }
     }
 
-    private ByteString canonical(ByteString received) throws RefusedException {
-        if (!SignatureAlgorithms.isEcdsa(algorithm())) {
+    private static ByteString canonical(AlgorithmId algorithm, ByteString received) throws RefusedException {
+        if (!SignatureAlgorithm.isEcdsa(algorithm)) {
             return received;
         }
         return EcdsaSignature.parse(received)
@@ -61,21 +81,58 @@ final class RevocationList {
                 .toDer();
     }
 
-    /** Reads PEM of type X509 CRL, or plain DER. */
-    static RevocationList of(ByteString text) throws RefusedException {
-        ByteString der = Pem.first(text)
-                .filter(block -> block.type().equals(PEM_TYPE))
-                .map(Pem::content)
-                .orElse(text);
-        try {
-            return new RevocationList(der);
-        } catch (RefusedException e) {
-            throw new RefusedException("malformed-crl", e.rejection().detail());
+    /** Takes the version, the inner algorithm, the issuer and the one or two times. */
+    private static void checkHead(Asn1Reader in) throws RefusedException {
+        if (in.isAt(INTEGER)) {
+            in.value().smallInteger();
+        }
+        in.algorithm();
+        for (Asn1Reader name = in.enter(SEQUENCE); !name.isAtEnd(); ) {
+            for (Asn1Reader set = name.enter(SET); !set.isAtEnd(); ) {
+                Asn1Reader attribute = set.enter(SEQUENCE);
+                attribute.value().identifier();
+                checkAttributeValue(attribute.element());
+            }
+        }
+        Asn1Times.check(in.value());
+        if (in.isAt(Asn1Times.UTC) || in.isAt(Asn1Times.GENERALIZED)) {
+            Asn1Times.check(in.value());
         }
     }
 
-    private ASN1ObjectIdentifier algorithm() {
-        return list.getSignatureAlgorithm().getAlgorithm();
+    /** A value may be of any type, but must be well-formed if Go knows the type. */
+    private static void checkAttributeValue(ByteString element) throws RefusedException {
+        DerCursor value = new DerCursor(element);
+        switch (element.byteAt(0)) {
+            case BOOLEAN -> value.flag();
+            case INTEGER -> value.smallInteger();
+            case BIT_STRING -> value.bits();
+            case OBJECT_IDENTIFIER -> value.identifier();
+            case Asn1Times.UTC, Asn1Times.GENERALIZED -> Asn1Times.check(value);
+            default -> NameStrings.decode(element);
+        }
+    }
+
+    private void readEntries(Asn1Reader entries) throws RefusedException {
+        while (!entries.isAtEnd()) {
+            Asn1Reader entry = entries.enter(SEQUENCE);
+            serials.add(entry.value().bigInteger());
+            Asn1Times.check(entry.value());
+            if (entry.isAt(SEQUENCE)) {
+                entry.extensions();
+            }
+        }
+    }
+
+    /** Fabric declares the two fields after the key identifier with other types than X.509 does, so it skips the regular ones. */
+    private static ByteString keyIdentifier(ByteString value) throws RefusedException {
+        Asn1Reader in = new Asn1Reader(value).enter(SEQUENCE);
+        ByteString identifier = in.isAt(KEY_IDENTIFIER) ? in.value().content(KEY_IDENTIFIER) : ByteString.EMPTY;
+        if (in.isAt(PRIMITIVE_ISSUER)) {
+            in.element();
+        }
+        demand(!in.isAt(CONSTRUCTED_SERIAL), "the authority's serial number is malformed");
+        return identifier;
     }
 
     /**
@@ -84,19 +141,12 @@ final class RevocationList {
      * @throws RefusedException if this list does not say by which key it was made: then nobody can be called unrevoked
      */
     boolean revokes(Certificate certificate, Certificate issuer) throws RefusedException {
-        ByteString key = authority.orElseThrow(
-                () -> new RefusedException("unattributed-crl", "a revocation list has no authority key identifier"));
+        ByteString key = authority.orElseThrow(() ->
+                new RefusedException("unattributed-crl", "a revocation list has no readable authority key identifier"));
         return issuer.extensions().subjectKeyIdentifier().filter(key::equals).isPresent()
                 && serials.contains(certificate.serialNumber())
-                && isSignedBy(issuer);
-    }
-
-    private boolean isSignedBy(Certificate issuer) throws RefusedException {
-        try {
-            return SignatureAlgorithms.verify(
-                    list.getSignatureAlgorithm(), issuer.publicKey(), signature, Der.encode(list.getTBSCertList()));
-        } catch (GeneralSecurityException e) {
-            return false;
-        }
+                && SignatureAlgorithm.of(algorithm)
+                        .filter(known -> known.verifies(issuer.key(), signature, signed))
+                        .isPresent();
     }
 }

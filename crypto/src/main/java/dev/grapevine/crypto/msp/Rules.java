@@ -3,17 +3,12 @@ package dev.grapevine.crypto.msp;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.bouncycastle.asn1.ASN1String;
-import org.bouncycastle.asn1.x500.AttributeTypeAndValue;
-import org.bouncycastle.asn1.x500.RDN;
-import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.hyperledger.fabric.protos.msp.FabricOUIdentifier;
 
@@ -60,7 +55,7 @@ final class Rules {
         }
         for (ByteString pem : pems) {
             Certificate admin = authorities.sanitise(Certificate.ofPem(pem));
-            PublicKeys.demandImportable(admin.publicKey(), version);
+            admin.demandKnownKey();
             demandFitForAdmin(admin);
             admins.add(admin);
         }
@@ -109,26 +104,35 @@ final class Rules {
         try {
             List<Certificate> chain = authorities.memberChain(certificate);
             units = units(certificate, authorities.certifiers(chain.subList(1, chain.size())));
-            PublicKeys.demandSigning(certificate.publicKey(), version);
+            demandMemberKey(certificate);
             authorities.demandNotRevoked(chain);
             demandRequiredUnit(units);
-            nodeOus.demandOneRole(units);
+            nodeOus.demandOneRole(units, version);
             return new Judged(units, Optional.empty());
         } catch (RefusedException e) {
             return new Judged(units, Optional.of(e.rejection()));
         }
     }
 
-    private static List<OrganizationalUnit> units(Certificate certificate, ByteString certifiers) {
-        List<OrganizationalUnit> units = new ArrayList<>();
-        for (RDN name : certificate.subjectName().getRDNs()) {
-            for (AttributeTypeAndValue attribute : name.getTypesAndValues()) {
-                if (attribute.getType().equals(BCStyle.OU) && attribute.getValue() instanceof ASN1String value) {
-                    units.add(new OrganizationalUnit(value.getString(), certifiers));
-                }
-            }
+    /**
+     * Ed25519 needs version 3.0. Below it, Fabric v2.5 accepts a member with an RSA key and v3.1 does not. Such a member cannot sign, so
+     * accepting it changes no validation code, and keeps a configuration readable that names it as an administrator.
+     */
+    private void demandMemberKey(Certificate certificate) throws RefusedException {
+        if (version.includes(MspVersion.V3_0)) {
+            RefusedException.require(
+                    !(certificate.key() instanceof CertifiedKey.Rsa),
+                    "unsupported-key",
+                    "members cannot have keys of type RSA");
+        } else if (certificate.key() instanceof CertifiedKey.Ed25519) {
+            throw new RefusedException("unsupported-key", "members cannot have keys of type Ed25519 under " + version);
         }
-        return List.copyOf(units);
+    }
+
+    private static List<OrganizationalUnit> units(Certificate certificate, ByteString certifiers) {
+        return certificate.subjectName().organizationalUnits().stream()
+                .map(name -> new OrganizationalUnit(name, certifiers))
+                .toList();
     }
 
     private void demandRequiredUnit(List<OrganizationalUnit> units) throws RefusedException {

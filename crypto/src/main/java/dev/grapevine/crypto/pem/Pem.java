@@ -20,11 +20,23 @@ public record Pem(String type, ByteString content, ByteString rest) {
     private static final String DASHES = "-----";
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
-    /** The first well-formed block in the text; malformed ones before it are skipped. */
+    /** The first well-formed block in the text. Each END line is paired with the last BEGIN before it, and malformed pairs are skipped. */
     public static Optional<Pem> first(ByteString text) {
         String all = text.toString(StandardCharsets.ISO_8859_1);
-        for (int at = begin(all, 0); at >= 0; at = begin(all, at + BEGIN.length())) {
-            Optional<Pem> block = at(all, at, text);
+        int from = 0;
+        for (int end = all.indexOf("\n" + END); end >= 0; end = all.indexOf("\n" + END, from)) {
+            int begin = from + all.substring(from, end).lastIndexOf(BEGIN);
+            boolean paired = begin == from || (begin > from && all.charAt(begin - 1) == '\n');
+            from = end + 1 + END.length();
+            if (!paired || !line(all, begin).endsWith(DASHES)) {
+                continue;
+            }
+            int body = afterHeaders(all, afterLine(all, begin));
+            if (body > from) {
+                // Go has read the END line as a header, and gives up.
+                break;
+            }
+            Optional<Pem> block = between(all, begin, body, end + 1, text);
             if (block.isPresent()) {
                 return block;
             }
@@ -45,28 +57,16 @@ public record Pem(String type, ByteString content, ByteString rest) {
                 + END + type + DASHES + "\n");
     }
 
-    private static int begin(String all, int from) {
-        int at = all.indexOf(BEGIN, from);
-        while (at > 0 && all.charAt(at - 1) != '\n') {
-            at = all.indexOf(BEGIN, at + 1);
-        }
-        return at;
-    }
-
-    private static Optional<Pem> at(String all, int begin, ByteString text) {
-        int bodyStart = afterLine(all, begin);
+    /** The three positions are the starts of the BEGIN line, of the base64 text and of the END line. */
+    private static Optional<Pem> between(String all, int begin, int body, int end, ByteString text) {
         String first = line(all, begin);
-        if (!first.endsWith(DASHES) || first.length() < BEGIN.length() + DASHES.length()) {
-            return Optional.empty();
-        }
         String type = first.substring(BEGIN.length(), first.length() - DASHES.length());
-        bodyStart = afterHeaders(all, bodyStart);
-        int end = all.startsWith(END, bodyStart) ? bodyStart : all.indexOf("\n" + END, bodyStart) + 1;
-        if (end == 0 || !line(all, end).equals(END + type + DASHES)) {
+        boolean onlyHeaders = body == end && body > afterLine(all, begin);
+        if (onlyHeaders || !line(all, end).equals(END + type + DASHES)) {
             return Optional.empty();
         }
-        int afterEnd = afterLine(all, end);
-        return decode(all.substring(bodyStart, end)).map(content -> new Pem(type, content, text.substring(afterEnd)));
+        return decode(all.substring(body, end))
+                .map(content -> new Pem(type, content, text.substring(afterLine(all, end))));
     }
 
     private static int afterHeaders(String all, int from) {

@@ -2,6 +2,7 @@ package dev.grapevine.crypto.policy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
@@ -77,7 +78,8 @@ public final class PolicyTree {
         if (!name.startsWith("/")) {
             return Optional.ofNullable(relative(name));
         }
-        return name.startsWith(path + "/")
+        // Fabric skips the one byte after this group's path without checking that it is a slash.
+        return name.startsWith(path) && name.length() > path.length() && name.charAt(path.length()) < 0x80
                 ? Optional.ofNullable(relative(name.substring(path.length() + 1)))
                 : Optional.empty();
     }
@@ -98,7 +100,8 @@ public final class PolicyTree {
 
     /**
      * "ANY, ALL or the MAJORITY of the groups below have their policy of this name satisfied". A group without such a policy
-     * counts as one that is not satisfied; over no groups at all the policy is satisfied by anybody.
+     * counts as one that is not satisfied; over no groups at all the policy is satisfied by anybody. As in Fabric, a policy
+     * with an unknown rule is satisfied if and only if none of its sub-policies is.
      */
     private record ImplicitMetaPolicy(String subPolicy, int needed, List<Policy> policies) implements Policy {
         /**
@@ -108,7 +111,8 @@ public final class PolicyTree {
          */
         static Verdict<Policy> parse(ByteString bytes, Collection<PolicyTree> groups) {
             try {
-                var message = org.hyperledger.fabric.protos.common.ImplicitMetaPolicy.parseFrom(bytes);
+                var message = GoProtobuf.parse(
+                        org.hyperledger.fabric.protos.common.ImplicitMetaPolicy.getDefaultInstance(), bytes);
                 List<Policy> policies = new ArrayList<>();
                 groups.forEach(group -> policies.add(group.policy(message.getSubPolicy())));
                 int needed = threshold(message, policies.size());
@@ -123,9 +127,7 @@ public final class PolicyTree {
                 case ANY -> Math.min(1, groups);
                 case ALL -> groups;
                 case MAJORITY -> groups == 0 ? 0 : groups / 2 + 1;
-                // Fabric takes a rule it does not know for "none needed", which anybody satisfies. We take it for
-                // "never".
-                case UNRECOGNIZED -> groups + 1;
+                case UNRECOGNIZED -> 0;
             };
         }
 
@@ -133,7 +135,7 @@ public final class PolicyTree {
         public Optional<Rejection> evaluate(List<? extends Signatory> signatories) {
             int satisfied = 0;
             for (Policy policy : policies) {
-                if (satisfied == needed) {
+                if (satisfied == needed && needed > 0) {
                     break;
                 }
                 if (policy.evaluate(signatories).isEmpty()) {

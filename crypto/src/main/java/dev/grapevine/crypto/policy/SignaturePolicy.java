@@ -3,13 +3,12 @@ package dev.grapevine.crypto.policy;
 import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +29,7 @@ public final class SignaturePolicy implements Policy {
     /** Deepest nesting that compiles. Fabric sets no limit of its own; real policies have three or four levels. */
     public static final int MAX_DEPTH = 250;
 
-    /** Most rules and principals that compile, which bounds what one evaluation costs. */
+    /** Most rules and principals that {@link #compile} accepts, which bounds what one evaluation costs. */
     public static final int MAX_RULES = 10_000;
 
     private static final Rejection UNSATISFIED =
@@ -42,15 +41,15 @@ public final class SignaturePolicy implements Policy {
         this.root = root;
     }
 
-    /** Compiles a serialised common.SignaturePolicyEnvelope. */
+    /** Compiles a serialised common.SignaturePolicyEnvelope of a channel configuration, which must have version 0 and may be of any size. */
     public static Verdict<SignaturePolicy> parse(ByteString envelope) {
-        CodedInputStream input = envelope.newCodedInput();
-        input.setRecursionLimit(2 * MAX_DEPTH + 4);
         try {
-            SignaturePolicyEnvelope parsed = SignaturePolicyEnvelope.parseFrom(input);
-            input.checkLastTagWas(0);
-            return compile(parsed);
-        } catch (IOException e) {
+            SignaturePolicyEnvelope parsed = GoProtobuf.parse(SignaturePolicyEnvelope.getDefaultInstance(), envelope);
+            return parsed.getVersion() == 0
+                    ? compile(parsed, MAX_DEPTH, Integer.MAX_VALUE)
+                    : Verdict.rejected(
+                            "unknown-policy-version", "version " + parsed.getVersion() + "; only 0 is understood");
+        } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-policy", "not a SignaturePolicyEnvelope: " + e.getMessage());
         }
     }
@@ -82,11 +81,15 @@ public final class SignaturePolicy implements Policy {
     public static Optional<MspId> organisation(MSPPrincipal principal) {
         try {
             String mspId = switch (principal.getPrincipalClassification()) {
-                case ROLE -> MSPRole.parseFrom(principal.getPrincipal()).getMspIdentifier();
+                case ROLE ->
+                    GoProtobuf.parse(MSPRole.getDefaultInstance(), principal.getPrincipal())
+                            .getMspIdentifier();
                 case ORGANIZATION_UNIT ->
-                    OrganizationUnit.parseFrom(principal.getPrincipal()).getMspIdentifier();
+                    GoProtobuf.parse(OrganizationUnit.getDefaultInstance(), principal.getPrincipal())
+                            .getMspIdentifier();
                 case IDENTITY ->
-                    SerializedIdentity.parseFrom(principal.getPrincipal()).getMspid();
+                    GoProtobuf.parse(SerializedIdentity.getDefaultInstance(), principal.getPrincipal())
+                            .getMspid();
                 case ANONYMITY, COMBINED, UNRECOGNIZED -> "";
             };
             return Optional.of(mspId).filter(id -> !id.isEmpty()).map(MspId::new);
@@ -95,13 +98,9 @@ public final class SignaturePolicy implements Policy {
         }
     }
 
-    /** Compiles a policy: its version is known, it has a rule, every index names a principal. */
+    /** Compiles a policy that has a rule and in which every index names a principal. Outside a configuration, Fabric ignores the version. */
     public static Verdict<SignaturePolicy> compile(SignaturePolicyEnvelope envelope) {
-        if (envelope.getVersion() != 0) {
-            return Verdict.rejected(
-                    "unknown-policy-version", "version " + envelope.getVersion() + "; only 0 is understood");
-        }
-        return compile(envelope, true);
+        return compile(envelope, MAX_DEPTH, MAX_RULES);
     }
 
     /**
@@ -109,11 +108,11 @@ public final class SignaturePolicy implements Policy {
      * recurse as deep as it is nested: the caller provides the stack.
      */
     public static Verdict<SignaturePolicy> compileUnbounded(SignaturePolicyEnvelope envelope) {
-        return compile(envelope, false);
+        return compile(envelope, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
-    private static Verdict<SignaturePolicy> compile(SignaturePolicyEnvelope envelope, boolean bounded) {
-        RuleCompiler compiler = new RuleCompiler(envelope.getIdentitiesList(), bounded);
+    private static Verdict<SignaturePolicy> compile(SignaturePolicyEnvelope envelope, int maxDepth, int maxRules) {
+        RuleCompiler compiler = new RuleCompiler(envelope.getIdentitiesList(), maxDepth, maxRules);
         return Verdict.of(() -> new SignaturePolicy(compiler.compile(envelope.getRule(), 1)));
     }
 
@@ -180,27 +179,22 @@ public final class SignaturePolicy implements Policy {
     /** Turns the rules of one signature policy message into the tree that is evaluated. */
     private static final class RuleCompiler {
         private final List<MSPPrincipal> principals;
-        private final boolean bounded;
+        private final int maxDepth;
+        private final int maxRules;
         private int rules;
 
-        /** @param bounded whether the limits of {@link SignaturePolicy} apply */
-        RuleCompiler(List<MSPPrincipal> principals, boolean bounded) {
+        RuleCompiler(List<MSPPrincipal> principals, int maxDepth, int maxRules) {
             this.principals = principals;
-            this.bounded = bounded;
+            this.maxDepth = maxDepth;
+            this.maxRules = maxRules;
             this.rules = principals.size();
         }
 
         SignaturePolicy.Rule compile(org.hyperledger.fabric.protos.common.SignaturePolicy rule, int depth)
                 throws RefusedException {
-            require(
-                    !bounded || depth <= SignaturePolicy.MAX_DEPTH,
-                    "policy-too-deep",
-                    "nested deeper than " + SignaturePolicy.MAX_DEPTH);
+            require(depth <= maxDepth, "policy-too-deep", "nested deeper than " + SignaturePolicy.MAX_DEPTH);
             rules++;
-            require(
-                    !bounded || rules <= SignaturePolicy.MAX_RULES,
-                    "policy-too-large",
-                    "more than " + SignaturePolicy.MAX_RULES + " rules");
+            require(rules <= maxRules, "policy-too-large", "more than " + SignaturePolicy.MAX_RULES + " rules");
             return switch (rule.getTypeCase()) {
                 case SIGNED_BY -> signedBy(rule.getSignedBy());
                 case N_OUT_OF -> outOf(rule.getNOutOf(), depth);

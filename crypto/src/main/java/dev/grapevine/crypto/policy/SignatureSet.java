@@ -21,7 +21,7 @@ import org.hyperledger.fabric.protos.common.MSPPrincipal;
  * sub-policies ask.
  */
 public final class SignatureSet {
-    /** Most signatures that are looked at; a set with more satisfies nothing. Real ones have tens at most. */
+    /** Most signatures that {@link #of} looks at; a set with more satisfies nothing. Real ones have tens at most. */
     public static final int MAX_SIGNATURES = 512;
 
     private final List<Signer> signers;
@@ -45,9 +45,12 @@ public final class SignatureSet {
      * @param deserializer finds the MSP of a serialised identity and has it read there
      */
     public static SignatureSet of(List<SignedData> signatures, Function<ByteString, Verdict<Identity>> deserializer) {
-        if (signatures.size() > MAX_SIGNATURES) {
-            return new SignatureSet(List.of());
-        }
+        return ofAll(signatures.size() > MAX_SIGNATURES ? List.of() : signatures, deserializer);
+    }
+
+    /** Verifies any number of signatures, as is needed for a configuration update that the orderers have accepted. */
+    public static SignatureSet ofAll(
+            List<SignedData> signatures, Function<ByteString, Verdict<Identity>> deserializer) {
         Set<Key> seen = new HashSet<>();
         List<Signer> signers = new ArrayList<>();
         for (SignedData signed : signatures) {

@@ -94,6 +94,18 @@ public final class DerCursor {
         return content;
     }
 
+    /** The next value, an integer of any size. */
+    public BigInteger bigInteger() throws RefusedException {
+        return new BigInteger(integer().toByteArray());
+    }
+
+    /** The next value, an integer of at most 64 bits. */
+    public long smallInteger() throws RefusedException {
+        BigInteger number = bigInteger();
+        demand(number.bitLength() < Long.SIZE, "a number is too large");
+        return number.longValue();
+    }
+
     /** The next value, a boolean. */
     public boolean flag() throws RefusedException {
         ByteString content = content(BOOLEAN);
@@ -132,6 +144,25 @@ public final class DerCursor {
             size = next < 0 ? size + 1 : 0;
         }
         return content;
+    }
+
+    /** The next value, an object identifier, in dotted decimal form. */
+    public String dottedIdentifier() throws RefusedException {
+        StringBuilder text = new StringBuilder();
+        int arc = 0;
+        for (byte next : identifier()) {
+            arc = (arc << 7) | (next & 0x7f);
+            if (next >= 0) {
+                if (text.isEmpty()) {
+                    int first = Math.min(arc / 40, 2);
+                    text.append(first);
+                    arc -= 40 * first;
+                }
+                text.append('.').append(arc);
+                arc = 0;
+            }
+        }
+        return text.toString();
     }
 
     /** Writes a value of this tag, a byte, around its content. */

@@ -3,6 +3,7 @@ package dev.grapevine.crypto.sign;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.PayloadSigner;
 import dev.grapevine.proto.PayloadVerifier;
+import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -94,16 +95,22 @@ public final class SignatureProvider {
     public PayloadVerifier verifier(PublicKey key, HashFamily hashes) {
         try {
             if (ProviderKeys.isEdwards(key)) {
-                PublicKey own = ProviderKeys.of(key, Bouncy.PROVIDER);
-                return (signature, payload) -> Verification.of(Bouncy.ED25519).isGood(own, signature, payload);
+                DerCursor info = new DerCursor(ByteString.copyFrom(key.getEncoded())).enter(DerCursor.SEQUENCE);
+                info.element();
+                return new Ed25519Verifier(info.bits());
             }
             if (!(key instanceof ECPublicKey ec)) {
                 return (signature, payload) -> false;
             }
-            return hashes == HashFamily.SHA3
-                    ? EcdsaVerifier.of(ec, Bouncy.PROVIDER, Bouncy.SHA3_ECDSA, tables)
+            if (hashes == HashFamily.SHA3) {
+                return EcdsaVerifier.of(ec, Bouncy.PROVIDER, Bouncy.SHA3_ECDSA, tables);
+            }
+            // The JDK's provider lacks P-224, and that of JDK 17 refuses signatures whose point has an x above the
+            // order.
+            return name().equals("SunEC")
+                    ? Bouncy.ALL.verifier(key, hashes)
                     : EcdsaVerifier.of(ec, provider, verification, tables);
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | RefusedException e) {
             throw new IllegalArgumentException(name() + " cannot use this public key: " + e.getMessage(), e);
         }
     }

@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
+@Tag("recorded")
 class RecordedConfigsTest {
     @TestFactory
     Stream<DynamicTest> readsConfigurationsAsFabric() {

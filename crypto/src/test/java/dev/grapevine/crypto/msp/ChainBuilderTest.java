@@ -124,7 +124,7 @@ class ChainBuilderTest {
         assertThat(chains.onlyChain(leaf("CN=root", rootKey, names("a.org1.test"))))
                 .hasSize(2);
         assertThat(refusal(chains, leaf("CN=root", rootKey, names("a.org2.test"))))
-                .isEqualTo("unknown-authority");
+                .isEqualTo("name-constraint");
         assertThat(refusal(chains, leaf("CN=root", rootKey))).isEqualTo("name-constraint");
     }
 

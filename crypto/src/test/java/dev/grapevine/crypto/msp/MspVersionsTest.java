@@ -79,14 +79,12 @@ class MspVersionsTest {
     }
 
     @Test
-    void principalsCannotBeNestedWithoutEnd() {
+    void principalsMayBeNestedDeeperThanAStackAllows() {
         MSPPrincipal nested = role(MSPRoleType.MEMBER);
         for (int i = 0; i < 20_000; i++) {
             nested = combined(nested);
         }
-        assertThat(member(organisation.msp(), NodeRole.PEER).satisfies(nested))
-                .map(Rejection::reason)
-                .contains("malformed-principal");
+        assertThat(member(organisation.msp(), NodeRole.PEER).satisfies(nested)).isEmpty();
     }
 
     @Test
@@ -105,8 +103,13 @@ class MspVersionsTest {
                 .generateKeyPair();
         ByteString pem = certify(key);
         Msp current = organisation.setUp(MspVersion.V3_0, AS_IS).value();
-        assertThat(organisation.msp().deserialize(Organisation.serialized(pem)).isAccepted())
-                .isFalse();
+        assertThat(organisation
+                        .msp()
+                        .deserialize(Organisation.serialized(pem))
+                        .value()
+                        .validate())
+                .map(Rejection::reason)
+                .contains("unsupported-key");
         X509SigningIdentity member = X509SigningIdentity.of(
                         current, pem, key.getPrivate(), SignatureProvider.bouncyCastle())
                 .value();

@@ -27,9 +27,11 @@ import org.hyperledger.fabric.protos.common.MSPRole;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Every recorded verdict of Fabric's MSP must be ours, too. */
+@Tag("recorded")
 class RecordedMspCasesTest {
     private final Path folder = RecordedNetwork.path("msp-cases");
     private final JsonNode cases = RecordedNetwork.json(folder.resolve("cases.json"));
@@ -47,6 +49,11 @@ class RecordedMspCasesTest {
     Stream<DynamicTest> deserialisesAndValidatesIdentitiesAsFabricDoes() {
         return each(cases.get("identity_cases"), recorded -> {
             Verdict<Identity> identity = identity(recorded);
+            if (recorded.get("name").asText().equals("org1-ed25519-key")) {
+                // The recorded v2.5 cannot read this identity. We follow v3.1, which reads it and finds it invalid.
+                assertThat(identity.value().validate()).isPresent();
+                return;
+            }
             assertThat(identity.isAccepted()).as(identity.toString()).isEqualTo(ok(recorded.get("deserialize")));
             if (recorded.hasNonNull("well_formed")) {
                 assertThat(Identity.wellFormed(parsed(recorded).getIdBytes()).isEmpty())

@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+@Tag("recorded")
 class RecordedPoliciesTest {
     private static Path folder() {
         return RecordedNetwork.path("policy-cases");

@@ -89,7 +89,16 @@ class SignaturePolicyTest {
         assertThat(reason(
                         envelope(outOf(1, org.hyperledger.fabric.protos.common.SignaturePolicy.getDefaultInstance()))))
                 .isEqualTo("empty-policy");
-        assertThat(reason(envelope(outOf(0)).toBuilder().setVersion(1).build())).isEqualTo("unknown-policy-version");
+    }
+
+    @Test
+    void demandsVersion0OnlyInAConfiguration() {
+        SignaturePolicyEnvelope other =
+                envelope(outOf(0)).toBuilder().setVersion(1).build();
+
+        assertThat(SignaturePolicy.parse(other.toByteString()).rejection().reason())
+                .isEqualTo("unknown-policy-version");
+        assertThat(SignaturePolicy.compile(other).isAccepted()).isTrue();
     }
 
     private static String reason(SignaturePolicyEnvelope envelope) {

@@ -1,0 +1,98 @@
+package dev.grapevine.crypto;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+
+/**
+ * Parses a protobuf message if Go's runtime does. Java's runtime alone accepts tags, lengths and numbers that overflow, refuses some
+ * unknown fields that Go skips, and revives the content of a oneof member that another member has replaced.
+ */
+public final class GoProtobuf {
+    /** The deepest nesting of known messages. Go allows 10,000 levels, which would exhaust a thread's stack. */
+    private static final int MAX_DEPTH = 504;
+
+    private GoProtobuf() {}
+
+    /** Parses a message of the prototype's type. Its unknown fields are kept, unless Java's runtime cannot read them or the message has a oneof. */
+    public static <T extends Message> T parse(T prototype, ByteString bytes) throws InvalidProtocolBufferException {
+        return parse(prototype, bytes, MAX_DEPTH);
+    }
+
+    /** Parses with another limit on the nesting of known messages. Parsing recurses that deep, so the caller provides the stack. */
+    public static <T extends Message> T parse(T prototype, ByteString bytes, int maxDepth)
+            throws InvalidProtocolBufferException {
+        Descriptor type = prototype.getDescriptorForType();
+        if (check(type, bytes, maxDepth)) {
+            // Only the generated classes have the fault with oneofs.
+            Message merged = parseInJava(DynamicMessage.getDefaultInstance(type), knownFields(type, bytes), maxDepth);
+            return parseInJava(prototype, merged.toByteString(), maxDepth);
+        }
+        try {
+            return parseInJava(prototype, bytes, maxDepth);
+        } catch (InvalidProtocolBufferException perhapsAnUnknownField) {
+            return parseInJava(prototype, knownFields(type, bytes), maxDepth);
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T extends Message> T parseInJava(T prototype, ByteString bytes, int recursionLimit)
+            throws InvalidProtocolBufferException {
+        CodedInputStream input = bytes.newCodedInput();
+        input.setRecursionLimit(recursionLimit);
+        return (T) prototype.getParserForType().parseFrom(input);
+    }
+
+    /** Refuses what Go refuses on the wire, and returns whether a message occurs as a member of a oneof. */
+    private static boolean check(Descriptor type, ByteString bytes, int levelsLeft)
+            throws InvalidProtocolBufferException {
+        if (levelsLeft < 0) {
+            throw new InvalidProtocolBufferException("messages are nested too deeply");
+        }
+        boolean oneof = false;
+        FieldCursor fields = new FieldCursor(bytes);
+        while (fields.next()) {
+            FieldDescriptor field = type.findFieldByNumber(fields.number());
+            if (field != null && isMessage(field, fields)) {
+                oneof |= check(field.getMessageType(), fields.value(), levelsLeft - 1);
+                oneof |= field.getContainingOneof() != null;
+            }
+        }
+        if (!fields.isWellFormed()) {
+            throw new InvalidProtocolBufferException("a field of " + type.getName() + " is malformed");
+        }
+        return oneof;
+    }
+
+    /** Fabric's messages have only varints and length-delimited fields. */
+    private static ByteString knownFields(Descriptor type, ByteString bytes) {
+        ByteString known = ByteString.EMPTY;
+        FieldCursor fields = new FieldCursor(bytes);
+        while (fields.next()) {
+            FieldDescriptor field = type.findFieldByNumber(fields.number());
+            if (field != null && fields.wireType() == FieldCursor.VARINT) {
+                known = known.concat(fields.field());
+            } else if (field != null && fields.wireType() == FieldCursor.BYTES) {
+                ByteString value =
+                        isMessage(field, fields) ? knownFields(field.getMessageType(), fields.value()) : fields.value();
+                known = known.concat(varint(fields.number() << 3 | FieldCursor.BYTES))
+                        .concat(varint(value.size()))
+                        .concat(value);
+            }
+        }
+        return known;
+    }
+
+    private static ByteString varint(int number) {
+        ByteString first = ByteString.copyFrom(new byte[] {(byte) (number < 0x80 ? number : number | 0x80)});
+        return number < 0x80 ? first : first.concat(varint(number >>> 7));
+    }
+
+    private static boolean isMessage(FieldDescriptor field, FieldCursor at) {
+        return field.getType() == FieldDescriptor.Type.MESSAGE && at.wireType() == FieldCursor.BYTES;
+    }
+}
