@@ -79,7 +79,7 @@ public final class GoProtobuf {
             } else if (field != null && fields.wireType() == FieldCursor.BYTES) {
                 ByteString value =
                         isMessage(field, fields) ? knownFields(field.getMessageType(), fields.value()) : fields.value();
-                known = known.concat(varint(fields.number() << 3 | FieldCursor.BYTES))
+                known = known.concat(varint((fields.number() << 3) | FieldCursor.BYTES))
                         .concat(varint(value.size()))
                         .concat(value);
             }

@@ -114,7 +114,7 @@ final class Certificate {
     /** Why {@code parent} did not issue this certificate (Go's CheckSignatureFrom); returns normally if it did. */
     void demandIssuedBy(Certificate parent) throws RefusedException {
         parent.extensions().demandMaySignCertificates(parent.form.version());
-        if (parent.equals(provenIssuer)) {
+        if (provenIssuer != null && parent.equals(provenIssuer)) {
             return;
         }
         SignatureAlgorithm algorithm = SignatureAlgorithm.of(form.algorithm())
