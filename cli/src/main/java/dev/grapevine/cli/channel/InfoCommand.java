@@ -11,6 +11,7 @@ import dev.grapevine.proto.admin.CatchUp;
 import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
+import dev.grapevine.proto.admin.TrustedRange;
 import java.util.StringJoiner;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import picocli.CommandLine.Command;
@@ -71,6 +72,14 @@ final class InfoCommand implements Runnable {
         if (status.getValidatedHeight() < status.getHeight()) {
             String blocks = Long.toUnsignedString(status.getValidatedHeight());
             line("validated", blocks + " blocks; " + (obstacle.isEmpty() ? "in progress" : obstacle));
+        }
+        if (status.hasTrusted()) {
+            TrustedRange trusted = status.getTrusted();
+            json.putObject("trusted_blocks")
+                    .put("count", trusted.getCount())
+                    .put("first", trusted.getFirst())
+                    .put("last", trusted.getLast());
+            line("on trust", AdminClient.describe(trusted));
         }
         if (status.hasAgreement()) {
             add(status.getAgreement());

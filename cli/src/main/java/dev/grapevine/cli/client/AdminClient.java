@@ -19,6 +19,7 @@ import dev.grapevine.proto.admin.PrivateDataUse;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SignedAdminRequest;
+import dev.grapevine.proto.admin.TrustedRange;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Status;
@@ -173,5 +174,11 @@ public record AdminClient(Connection connection) {
                 .setPayload(payload)
                 .setSignature(connection.identity().sign(payload))
                 .build();
+    }
+
+    /** Says which blocks a peer has not validated itself. */
+    public static String describe(TrustedRange trusted) {
+        return "the replaced Go peer's validation codes stand for " + trusted.getCount() + " of the blocks "
+                + trusted.getFirst() + " to " + trusted.getLast();
     }
 }

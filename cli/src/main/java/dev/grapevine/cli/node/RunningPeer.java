@@ -44,6 +44,9 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
                         .ifPresent(status -> {
                             findings.add(channel(channel, status));
+                            if (status.hasTrusted()) {
+                                findings.add(note(channel, AdminClient.describe(status.getTrusted())));
+                            }
                             findings.addAll(agreement(channel, status.getAgreement()));
                             status.getChaincodesList()
                                     .forEach(chaincode -> findings.add(chaincode(channel, chaincode)));

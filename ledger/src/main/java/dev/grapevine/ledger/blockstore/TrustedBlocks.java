@@ -3,7 +3,6 @@ package dev.grapevine.ledger.blockstore;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -14,10 +13,8 @@ import org.rocksdb.WriteBatch;
  * @param count less than the length of the range if this peer has validated some blocks in between
  */
 public record TrustedBlocks(long count, long first, long last) {
-    private static final byte[] KEY = "trusted-blocks".getBytes(StandardCharsets.UTF_8);
-
     static Optional<TrustedBlocks> read(RocksTables open) throws RocksDBException {
-        return Optional.ofNullable(open.db().get(open.of(Table.NOTES), KEY))
+        return Optional.ofNullable(open.db().get(open.of(Table.NOTES), ChainKeys.TRUSTED))
                 .map(ByteBuffer::wrap)
                 .map(row -> new TrustedBlocks(row.getLong(), row.getLong(), row.getLong()));
     }
@@ -29,11 +26,11 @@ public record TrustedBlocks(long count, long first, long last) {
                 .putLong(before.count() + 1)
                 .putLong(before.first())
                 .putLong(block);
-        batch.put(open.of(Table.NOTES), KEY, row.array());
+        batch.put(open.of(Table.NOTES), ChainKeys.TRUSTED, row.array());
     }
 
     /** Forgets the count, in the batch that drops the state. */
     public static void clear(RocksTables open, WriteBatch batch) throws RocksDBException {
-        batch.delete(open.of(Table.NOTES), KEY);
+        batch.delete(open.of(Table.NOTES), ChainKeys.TRUSTED);
     }
 }

@@ -5,6 +5,7 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.Tip;
+import dev.grapevine.ledger.blockstore.TrustedBlocks;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.index.ChannelIndexes;
@@ -53,6 +54,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Tip tip;
+    private volatile Optional<TrustedBlocks> trusted;
 
     private RocksLedger(
             ChannelId channel,
@@ -69,6 +71,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.readers = readers;
         this.chain = new Chain(store);
         this.tip = chain.tip();
+        this.trusted = chain.trusted();
         this.heightGauge = meters.gauge("ledger_blockchain_height", "channel", channel.name());
         this.validatedHeight = meters.gauge("ledger_validated_height", "channel", channel.name());
         this.validationStopped = meters.gauge("ledger_validation_stopped", "channel", channel.name());
@@ -171,6 +174,10 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     }
 
     private void validated(List<ValidatedBlock> blocks) {
+        // A rebuild begins at block 0, and counts anew.
+        if (blocks.stream().anyMatch(block -> block.trusted() || block.number() == 0)) {
+            trusted = chain.trusted();
+        }
         loop.execute(() -> {
             for (ValidatedBlock block : blocks) {
                 validationListeners.forEach(listener -> listener.accept(block));
@@ -226,6 +233,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     @Override
     public long validatedHeight() {
         return validation == null ? 0 : validation.validatedHeight();
+    }
+
+    /** As {@link Chain#trusted}, without reading from disk. */
+    public Optional<TrustedBlocks> trusted() {
+        return trusted;
     }
 
     /** The height that the ledger has yet to reach again after a rollback; 0 if there is none. Until then it serves no state. */

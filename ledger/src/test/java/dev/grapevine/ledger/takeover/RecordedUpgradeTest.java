@@ -58,6 +58,7 @@ class RecordedUpgradeTest {
                             .isPresent());
 
             peer.receive(later);
+            assertThat(ledger.trusted()).contains(new TrustedBlocks(7, 1, 7));
             for (Block block : later) {
                 assertThat(peer.result(block.getHeader().getNumber())).isEqualTo(ClaimedVerdict.of(block));
             }

@@ -224,6 +224,12 @@ public final class AdminService extends MemberAdmin {
                 .setValidatedHeight(channel.ledger().validatedHeight())
                 .setValidationObstacle(channel.ledger().obstacle().orElse(""));
         catchUp.ifPresent(progress -> status.setCatchUp(catchUp(progress)));
+        channel.ledger()
+                .trusted()
+                .ifPresent(blocks -> status.getTrustedBuilder()
+                        .setCount(blocks.count())
+                        .setFirst(blocks.first())
+                        .setLast(blocks.last()));
         return status;
     }
 

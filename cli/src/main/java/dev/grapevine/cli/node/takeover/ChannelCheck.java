@@ -42,10 +42,12 @@ record ChannelCheck(ChannelSurvey survey, Path directory) {
                     "The takeover uses the Go peer's validation codes for those blocks, and validates the others."));
         }
         for (MspId mspId : survey.unusedIdemix()) {
-            findings.add(Finding.note(
-                    channel + " has the Idemix MSP " + mspId + ", which no transaction has used",
-                    "",
-                    "Grapevine stops validating at the first transaction that depends on one of its identities."));
+            findings.add(
+                    Finding.note(
+                            channel + " has the Idemix MSP " + mspId + ", which no transaction has used",
+                            "",
+                            "Grapevine stops validating at the first transaction that depends on one of its identities. If an"
+                                    + " endorsement policy names this MSP with a role other than peer, any client can submit one."));
         }
         survey.endorsementPlugins()
                 .forEach((chaincode, plugin) -> findings.add(Finding.wrong(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
 import dev.grapevine.crypto.SigningIdentity;
@@ -29,6 +30,8 @@ import dev.grapevine.ledger.store.MemoryStateStore;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,6 +113,11 @@ class UpgradedChannelTest {
                 orderer.finish();
 
                 assertSameResults(network, grapevine);
+                Await.until(SOON, "channel info names the trusted blocks and the peers that agree", () -> {
+                    String info = info(grapevine);
+                    return info.contains("7 of the blocks 1 to 7") && info.contains("Org2MSP agrees");
+                });
+                Figures.note("upgraded channel: channel info", info(grapevine));
                 String snapshot = snapshot(network, network.peer1());
                 assertThat(snapshot(network, grapevine)).isEqualTo(snapshot);
                 Figures.note("upgraded channel: height at the takeover, snapshot hash", takenOver + " " + snapshot);
@@ -169,6 +177,20 @@ class UpgradedChannelTest {
             expected.codes().forEach(code -> codes.merge(TxValidationCode.forNumber(code & 0xff), 1, Integer::sum));
         }
         Figures.note("upgraded channel: blocks and codes", blocks.size() + " " + codes);
+    }
+
+    private static String info(LabPeer peer) {
+        StringWriter output = new StringWriter();
+        Grapevine.run(
+                new PrintWriter(output),
+                List.of(
+                        "channel",
+                        "info",
+                        "--channel=" + FabricNetwork.CHANNEL,
+                        "--peer=" + peer.address(),
+                        "--identity=" + peer.organisation().user("Admin"),
+                        "--msp-id=" + peer.organisation().mspId().name()));
+        return output.toString();
     }
 
     private String snapshot(FabricNetwork network, LabPeer peer) {
