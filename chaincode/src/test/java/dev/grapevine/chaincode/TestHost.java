@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.chaincode.connection.ChaincodeDialer;
 import dev.grapevine.chaincode.conversation.FairLimit;
+import dev.grapevine.chaincode.conversation.Pings;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
@@ -44,6 +45,7 @@ public final class TestHost implements AutoCloseable {
     public final PackageFolder packages;
     public Duration startTimeout = Duration.ofMinutes(1);
     public Duration installTimeout = Duration.ofMinutes(1);
+    public Pings pings = Pings.outlasting(Duration.ofSeconds(30));
     public Duration grace = Duration.ofSeconds(5);
     public final Map<String, String> environment = new HashMap<>(Map.of("PATH", System.getenv("PATH")));
     public final Path scratch;
@@ -79,7 +81,7 @@ public final class TestHost implements AutoCloseable {
     }
 
     public StreamSettings streams() {
-        return new StreamSettings(Protocol.V3, memory, Meters.NONE);
+        return new StreamSettings(Protocol.V3, memory, Meters.NONE, pings);
     }
 
     public ChaincodeDialer dialer() {

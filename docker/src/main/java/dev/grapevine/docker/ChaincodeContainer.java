@@ -20,14 +20,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The container of one launch. It replaces any container of the same name, such as one that a Go peer or a killed peer has left. */
+/** The container of one launch. It replaces any container of the same name, such as a crashed one, or one that a Go peer or a killed peer has left. */
 record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, Engine engine, LauncherContext context) {
     private static final Logger log = LoggerFactory.getLogger(ChaincodeContainer.class);
 
-    /** How long the last output of a removed container may take to arrive. */
+    /** How long a container that has lost its stream may take to exit, and its last output to arrive. */
     private static final long OUTPUT_SECONDS = 2;
 
     /** A file with TLS material, and the variable by which shims find it. */
@@ -86,7 +88,7 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
                         "HostConfig", settings.hostConfig()));
     }
 
-    /** The output is always read, because a crashed container is replaced at once and takes its log with it. */
+    /** The output is always read, because the next launch replaces a crashed container and its log. */
     private Optional<Exchange> attach() {
         try {
             return Optional.of(engine.attach(names.container()));
@@ -117,12 +119,32 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
         }
     }
 
+    /** Stops the container if it still runs, leaves it for inspection, and says how it has ended. */
+    private String halt() {
+        String name = "container " + names.container();
+        try {
+            Engine.State state = engine.state(names.container());
+            if (state.running()) {
+                engine.stop(names.container());
+                return name + " was still running, and the peer has stopped it; it stays until the next launch";
+            }
+            return name + " exited with status " + state.exitCode()
+                    + (state.oomKilled() ? " (OOMKilled: it ran out of memory; see vm.docker.hostConfig.Memory)" : "")
+                    + "; it stays until the next launch";
+        } catch (IOException e) {
+            return name + " cannot be inspected: " + Printable.reason(e);
+        }
+    }
+
     private static final class Running implements Instance {
         private final ChaincodeContainer container;
         private final Registration registration;
         private final ProgramOutput output;
         private final CompletableFuture<Void> outputEnded = new CompletableFuture<>();
+        private final CompletableFuture<Void> exited = new CompletableFuture<>();
+        private final CrashOutput crash = new CrashOutput();
         private final Future<?> watch;
+        private volatile String ending = "";
 
         Running(ChaincodeContainer container, Registration registration, Optional<Exchange> attached) {
             this.container = container;
@@ -132,6 +154,8 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
             this.output = new ProgramOutput(line -> {
                 if (container.settings().attachStdout()) {
                     own.info("{}", Printable.of(line));
+                } else {
+                    crash.add(line);
                 }
             });
             FutureTask<Void> task = new FutureTask<>(() -> watch(attached), null);
@@ -144,6 +168,7 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
             outputEnded.complete(null);
             try {
                 int status = container.engine().awaitExit(container.names().container());
+                exited.complete(null);
                 registration.exited("container exited with " + status + "; its last output is in the peer's log");
             } catch (IOException e) {
                 registration.exited("failed to wait on container exit: " + Printable.reason(e));
@@ -177,8 +202,19 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
         }
 
         @Override
+        public CompletableFuture<Void> stopAfterFailure(String reason) {
+            registration.end(reason);
+            return exited.completeOnTimeout(null, OUTPUT_SECONDS, TimeUnit.SECONDS)
+                    .thenRunAsync(
+                            () -> ending = container.halt(), container.context().threads())
+                    .thenCompose(halted -> outputEnded.completeOnTimeout(null, OUTPUT_SECONDS, TimeUnit.SECONDS))
+                    .thenRun(() -> watch.cancel(true));
+        }
+
+        @Override
         public String lastOutput() {
-            return container.settings().attachStdout() ? "" : output.tail();
+            return Stream.concat(Stream.of(ending), crash.lines().stream().map(line -> "| " + line))
+                    .collect(Collectors.joining("\n"));
         }
     }
 }

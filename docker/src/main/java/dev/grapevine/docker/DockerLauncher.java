@@ -3,6 +3,7 @@ package dev.grapevine.docker;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.launch.Build;
+import dev.grapevine.chaincode.launch.Instance;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.proto.Printable;
@@ -30,7 +31,20 @@ record DockerLauncher(DockerSettings settings, Engine engine, LauncherContext co
         if (!exists(names.image())) {
             context.builds().compile(() -> buildImage(source, platform, names.image()));
         }
-        return () -> new ChaincodeContainer(id, names, settings, engine, context).start(platform);
+        return new Image(new ChaincodeContainer(id, names, settings, engine, context), platform);
+    }
+
+    private record Image(ChaincodeContainer container, Platform platform) implements Build {
+        @Override
+        public Instance start() throws IOException {
+            return container.start(platform);
+        }
+
+        /** The next launch replaces the crashed container, whose log and state an operator needs. */
+        @Override
+        public boolean restartsAfterCrash() {
+            return false;
+        }
     }
 
     private boolean exists(String image) throws IOException {

@@ -196,17 +196,31 @@ final class Engine {
         return result.field("StatusCode").int32(-1);
     }
 
+    record State(boolean running, int exitCode, boolean oomKilled) {}
+
+    State state(String container) throws IOException {
+        GoJson state = read(call("GET", of(container, "/json"), null, BRIEF)).field("State");
+        return new State(
+                state.field("Running").bool(),
+                state.field("ExitCode").int32(-1),
+                state.field("OOMKilled").bool());
+    }
+
     /** Stops and removes a container if it exists, with the three calls of a Go peer. */
     void stopAndRemove(String container) throws IOException {
+        stop(container);
+        remove(container);
+    }
+
+    void stop(String container) throws IOException {
         for (String step : List.of("/stop?t=0", "/kill")) {
             try {
                 call("POST", of(container, step), null, BRIEF).close();
             } catch (RefusedException e) {
-                // The removal is forced, and only its outcome matters.
+                // The engine refuses to stop a container that is absent or has exited.
                 log.debug("Docker call failed: step={} container={} reason={}", step, container, e.getMessage());
             }
         }
-        remove(container);
     }
 
     void remove(String container) throws IOException {
@@ -243,7 +257,7 @@ final class Engine {
     String prefix() throws IOException {
         String known = prefix;
         if (known == null) {
-            try (Exchange ping = exchange("HEAD", "/_ping", null, false, BRIEF)) {
+            try (Exchange ping = ping()) {
                 String version = ping.header("Api-Version");
                 known = version.matches("1\\.\\d{1,3}")
                         ? "/v1." + Math.min(NEWEST_MINOR_VERSION, Integer.parseInt(version.substring(2)))
@@ -252,6 +266,15 @@ final class Engine {
             prefix = known;
         }
         return known;
+    }
+
+    /** Old engines and some socket proxies refuse HEAD. */
+    private Exchange ping() throws IOException {
+        try {
+            return exchange("HEAD", "/_ping", null, false, BRIEF);
+        } catch (RefusedException e) {
+            return exchange("GET", "/_ping", null, false, BRIEF);
+        }
     }
 
     /** Returns an exchange whose response is no error. */

@@ -10,14 +10,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
@@ -64,17 +65,23 @@ record EngineSocket(SocketChannel channel, InputStream in, OutputStream out, Str
             if (tls.isEmpty()) {
                 return plain(channel, address.toString());
             }
-            SSLSocket secured = (SSLSocket) context(tls.get())
-                    .getSocketFactory()
-                    .createSocket(channel.socket(), address.host(), address.port(), true);
-            SSLParameters parameters = secured.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            secured.setSSLParameters(parameters);
+            SSLSocket secured = secure(channel.socket(), address, tls.get());
             return new EngineSocket(channel, secured.getInputStream(), secured.getOutputStream(), address.toString());
         } catch (IOException e) {
             channel.close();
             throw e;
         }
+    }
+
+    /** Completes the handshake, and checks the host name as Go does, because Java refuses names with an underscore. */
+    static SSLSocket secure(Socket connected, Endpoint address, DockerSettings.Tls files) throws IOException {
+        SSLSocket secured = (SSLSocket)
+                context(files).getSocketFactory().createSocket(connected, address.host(), address.port(), true);
+        secured.setSoTimeout(CONNECT_MILLIS);
+        secured.startHandshake();
+        secured.setSoTimeout(0);
+        TlsTrust.requireHost((X509Certificate) secured.getSession().getPeerCertificates()[0], address.host());
+        return secured;
     }
 
     private static SSLContext context(DockerSettings.Tls files) throws IOException {
@@ -86,11 +93,12 @@ record EngineSocket(SocketChannel channel, InputStream in, OutputStream out, Str
                                 .keyManager()
                     }
                     : null;
-            TrustManager[] trusted = files.ca()
-                    .map(ca -> new TrustManager[] {
-                        TlsTrust.manager(PemText.read(ca).certificates())
-                    })
-                    .orElse(null);
+            TrustManager[] trusted = {
+                TlsTrust.manager(
+                        files.ca().isPresent()
+                                ? PemText.read(files.ca().get()).certificates()
+                                : SystemCas.of(System.getenv()))
+            };
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(own, trusted, null);
             return context;

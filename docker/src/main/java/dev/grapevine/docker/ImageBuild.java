@@ -22,6 +22,7 @@ record ImageBuild(DockerSettings settings, Engine engine, LauncherContext contex
 
     void run(ChaincodePackage source, String image) throws IOException {
         log.info("Building chaincode: package={} image={}", source.id(), image);
+        platform.versionNote(settings.images()).ifPresent(note -> log.info("Default base images: {}", note));
         Path work = context.newScratchDirectory("docker");
         try {
             Path result = work.resolve(RESULT);
@@ -80,7 +81,11 @@ record ImageBuild(DockerSettings settings, Engine engine, LauncherContext contex
                 engine.pull(image);
             }
         } catch (IOException e) {
-            throw new IOException("docker build failed: Failed to pull " + image + ": " + Printable.reason(e), e);
+            String note = platform.versionNote(settings.images())
+                    .map(text -> "; " + text)
+                    .orElse("");
+            throw new IOException(
+                    "docker build failed: Failed to pull " + image + ": " + Printable.reason(e) + note, e);
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The types of packages that Fabric's base images can build and run, and what those images expect. */
@@ -84,6 +85,17 @@ enum Platform {
                     case NODE -> images.nodeRuntime();
                     case JAVA -> images.javaRuntime();
                 });
+    }
+
+    /** The advice for an operator whose Go peer was of v2.5, where the same settings named other images; empty if they name no version by a placeholder. */
+    Optional<String> versionNote(DockerSettings.Images images) {
+        return this == GOLANG && (images.goBuilder() + images.goRuntime()).contains("_VERSION)")
+                ? Optional.of(
+                        "Go chaincode is built with " + builderImage(images) + " and runs on " + runtimeImage(images)
+                                + ", as on a peer of v" + FABRIC
+                                + "; to keep the images of v2.5, name them in chaincode.builder and"
+                                + " chaincode.golang.runtime")
+                : Optional.empty();
     }
 
     private String expand(String image) {

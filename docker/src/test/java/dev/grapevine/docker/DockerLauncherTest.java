@@ -13,6 +13,7 @@ import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.ChaincodePackage;
+import dev.grapevine.chaincode.launch.Instance;
 import dev.grapevine.chaincode.launch.Launches;
 import dev.grapevine.chaincode.server.PeerConnection;
 import dev.grapevine.comm.grpc.TlsCredentials;
@@ -25,6 +26,7 @@ import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -104,11 +106,15 @@ class DockerLauncherTest {
         return peer(endpoint, Optional.empty());
     }
 
-    private Launches peer(String at, Optional<DockerSettings.Tls> tls) {
-        DockerSettings settings = new DockerSettings(
+    private static DockerSettings settings(String at, Optional<DockerSettings.Tls> tls) {
+        return new DockerSettings(
                 at, tls, "lab", "peer2.org1", DockerSettings.Images.defaults(), HOST_CONFIG, LOGGING, false);
+    }
+
+    private Launches peer(String at, Optional<DockerSettings.Tls> tls) {
         return host.launches(
-                new ServiceLauncher(host.dialer(), TemplateValues.NONE), settings.create(host.context(true)));
+                new ServiceLauncher(host.dialer(), TemplateValues.NONE),
+                settings(at, tls).create(host.context(true)));
     }
 
     /** Waits until a chaincode's container other than the given one has been started. */
@@ -141,7 +147,7 @@ class DockerLauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"golang", "node", "java"})
-    void everyCallIsAGoPeersButForCleaningUpReadingTheOutputAndTheArgumentsOfScripts(String type) throws IOException {
+    void everyCallIsAGoPeersButForCleaningUpExplainingAnExitAndTheArgumentsOfScripts(String type) throws IOException {
         Launches peer = peer();
         PackageId id = host.install(peer, source(type, "d" + type));
         CompletableFuture<ChaincodeStream> stream = peer.open(id);
@@ -153,8 +159,10 @@ class DockerLauncherTest {
                 .replaceAll("(?m)^#.*\n", "");
         String attach =
                 "POST /v1.47/containers/lab-peer2.org1-d" + type + "-HASH/attach logs=1 stderr=1 stdout=1 stream=1\n";
+        String inspection = "GET /v1.47/containers/lab-peer2.org1-d" + type + "-HASH/json\n";
         assertThat(String.join("\n", Transcript.of(engine.calls)) + "\n")
-                .isEqualTo(goPeer.replace("DELETE /v1.47/containers/BUILD", "DELETE /v1.47/containers/BUILD force=1")
+                .isEqualTo((goPeer.substring(0, goPeer.indexOf('\n', goPeer.lastIndexOf("/wait")) + 1) + inspection)
+                        .replace("DELETE /v1.47/containers/BUILD", "DELETE /v1.47/containers/BUILD force=1")
                         .replace(
                                 "SCRIPT\n  Image: hyperledger/fabric-ccenv",
                                 "SCRIPT\n  Cmd: sh\n  Cmd: shop\n  Image: hyperledger/fabric-ccenv")
@@ -186,7 +194,7 @@ class DockerLauncherTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
     1 | nowhere        | Error returned from build: 1; its output ends with:\\nmain.go:1: naïve error
     0 | /build         | docker image build failed: it went wrong
-    0 | /images/create | Failed to pull hyperledger/fabric-ccenv:3.1: it went wrong
+    0 | /images/create | Failed to pull hyperledger/fabric-ccenv:3.1: it went wrong; Go chaincode is built with hyperledger/fabric-ccenv:3.1 and runs on hyperledger/fabric-baseos:3.1, as on a peer of v3.1.5; to keep the images of v2.5, name them in chaincode.builder and chaincode.golang.runtime
     """)
     void aFailedBuildSaysWhyAndLeavesNeitherAPackageNorAContainer(int status, String failing, String reason) {
         engine.buildStatus = status;
@@ -223,7 +231,7 @@ class DockerLauncherTest {
     }
 
     @Test
-    void aContainerThatExitsFailsItsLaunchOrIsReplacedAndTheLastIsRemovedWithThePeer() throws IOException {
+    void aCrashedContainerStaysUntilTheNextProposalAndARunningOneIsRemovedWithThePeer() throws IOException {
         Launches peer = peer();
         PackageId id = host.install(peer, SHOP);
         CompletableFuture<ChaincodeStream> waiting = peer.open(id);
@@ -236,13 +244,69 @@ class DockerLauncherTest {
         StandInEngine.Container second = started(id, first);
         try (TestShim crashing = register(id, second)) {
             peer.open(id).join();
+            second.exit.complete(2);
         }
+        eventually(
+                () -> assertThat(peer.status(id).failure()).endsWith("the next proposal starts the chaincode again"));
+        eventually(() -> assertThat(paths())
+                .filteredOn(path -> path.matches("/containers/.*/json"))
+                .hasSize(2));
+        assertThat(engine.containers).containsValue(second);
+
+        CompletableFuture<ChaincodeStream> unused = peer.open(id);
         try (TestShim restarted = register(id, started(id, second))) {
             peer.open(id).join();
             peer.stop().join();
         }
 
         assertThat(engine.containers).isEmpty();
+    }
+
+    private Instance launch() throws IOException {
+        return settings(endpoint, Optional.empty())
+                .create(host.context(true))
+                .build(SHOP)
+                .join()
+                .orElseThrow()
+                .start();
+    }
+
+    @Test
+    void theReportOfACrashSaysHowTheContainerEndedAndShowsTheStartOfALongTrace() throws IOException {
+        Instance instance = launch();
+        StandInEngine.Container container = started(SHOP.id());
+        engine.output = "serving\n".repeat(30) + "fatal error: out of memory\n" + "\tframe\n".repeat(500) + "the end\n";
+        container.oomKilled = true;
+        container.exit.complete(137);
+
+        instance.stopAfterFailure("it has disconnected").join();
+
+        List<String> report = instance.lastOutput().lines().toList();
+        assertThat(report.get(0)).contains("exited with status 137", "OOMKilled");
+        assertThat(report.subList(1, report.size()))
+                .startsWith("| fatal error: out of memory")
+                .contains("| [462 more lines]")
+                .endsWith("| the end")
+                .hasSize(41);
+    }
+
+    @Test
+    void aContainerThatOutlivesItsStreamIsStoppedAndStays() throws IOException {
+        Instance instance = launch();
+
+        instance.stopAfterFailure("it has disconnected").join();
+
+        assertThat(started(SHOP.id()).exit).isDone();
+        assertThat(instance.lastOutput()).contains("was still running", "| compiling");
+    }
+
+    @Test
+    void anEngineThatRefusesHeadIsPingedWithGet() {
+        engine.refusesHead = true;
+
+        host.install(peer(), SHOP);
+
+        assertThat(engine.calls).extracting(StandInEngine.Call::version).containsOnly("", "/v1.47");
     }
 
     @ParameterizedTest
@@ -260,7 +324,7 @@ class DockerLauncherTest {
     void withTlsTheEngineAndThePeerCheckEachOther() throws IOException, GeneralSecurityException {
         CertificateAuthority ca = CertificateAuthority.root(
                 "lab", "ca", SubjectTemplate.defaults(), Validity.startingNow(Instant.now()), new Random(1));
-        IssuedCertificate both = ca.issueTls("engine", List.of("localhost"));
+        IssuedCertificate both = ca.issueTls("engine", List.of("localhost", "docker_engine"));
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
                 new KeyManager[] {
@@ -277,9 +341,25 @@ class DockerLauncherTest {
         engine.images.add(Names.of("lab", "peer2.org1", SHOP.id()).image());
 
         assertThatThrownBy(() -> host.install(peer("tcp://" + address.replace("localhost", "127.0.0.1"), files), SHOP))
-                .hasMessageContainingAll("cannot reach the Docker engine at", "No subject alternative names matching");
+                .hasMessageContainingAll("cannot reach the Docker engine at", "docker_engine, not 127.0.0.1");
         assertThat(engine.calls).isEmpty();
         assertThat(host.install(peer("tcp://" + address, files), SHOP)).isIn(host.packages.ids());
+        try (Socket connected = new Socket(server.getInetAddress(), server.getLocalPort())) {
+            assertThat(EngineSocket.secure(connected, new Endpoint("docker_engine", server.getLocalPort()), files.get())
+                            .getSession()
+                            .isValid())
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void withoutACaFileTheCasOfTheSystemAreTrusted() throws IOException, GeneralSecurityException {
+        IssuedCertificate ca = CertificateAuthority.root(
+                        "lab", "ca", SubjectTemplate.defaults(), Validity.startingNow(Instant.now()), new Random(1))
+                .own();
+        String bundle = file("bundle", ca.pem()).orElseThrow().toString();
+
+        assertThat(SystemCas.of(Map.of("SSL_CERT_FILE", bundle))).containsExactly(ca.certificate());
     }
 
     private Optional<Path> file(String name, ByteString content) throws IOException {

@@ -47,6 +47,7 @@ final class StandInEngine implements AutoCloseable {
         final CompletableFuture<Integer> exit = new CompletableFuture<>();
         final CompletableFuture<Void> started = new CompletableFuture<>();
         final Call creation;
+        volatile boolean oomKilled;
         volatile ByteString uploaded = ByteString.EMPTY;
 
         Container(Call creation) {
@@ -61,6 +62,7 @@ final class StandInEngine implements AutoCloseable {
     volatile String version = "1.47";
     volatile String output = "compiling\n";
     volatile int buildStatus;
+    volatile boolean refusesHead;
 
     /** Paths whose progress report ends with this error. */
     final Map<String, String> errors = new ConcurrentHashMap<>();
@@ -154,7 +156,9 @@ final class StandInEngine implements AutoCloseable {
 
     private void answer(Call call, OutputStream out) throws IOException, InterruptedException, ExecutionException {
         String path = call.path();
-        if (path.equals("/_ping")) {
+        if (refusesHead && call.method().equals("HEAD")) {
+            out.write(bytes("HTTP/1.1 405 Method Not Allowed\r\nContent-Length: 18\r\nConnection: close\r\n\r\n"));
+        } else if (path.equals("/_ping")) {
             out.write(bytes("HTTP/1.1 200 OK\r\nApi-Version: " + version + "\r\nConnection: close\r\n\r\n"));
         } else if (path.equals("/images/create") || path.equals("/build")) {
             String error = errors.get(path);
@@ -201,6 +205,12 @@ final class StandInEngine implements AutoCloseable {
             throws IOException, InterruptedException, ExecutionException {
         switch (call.method() + " " + action) {
             case "GET archive" -> respond(out, 200, BUILD_RESULT);
+            case "GET json" ->
+                respond(
+                        out,
+                        200,
+                        "{\"State\":{\"Running\":%s,\"ExitCode\":%d,\"OOMKilled\":%s}}"
+                                .formatted(!container.exit.isDone(), container.exit.getNow(0), container.oomKilled));
             case "POST wait" -> respond(out, 200, "{\"StatusCode\":" + container.exit.get() + "}");
             case "POST attach" -> {
                 out.write(bytes("HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n"));

@@ -23,12 +23,18 @@ public final class ProcessFamily {
     private static final Duration POLL = Duration.ofMillis(1);
 
     private final String variable;
-    private final String mark = UUID.randomUUID().toString();
+    private final String mark;
     private final Set<ProcessHandle> known = new HashSet<>();
 
     /** @param variable the environment variable that carries the mark */
     public ProcessFamily(String variable) {
+        this(variable, UUID.randomUUID());
+    }
+
+    /** A family that any process can find again by its mark. */
+    public ProcessFamily(String variable, UUID mark) {
         this.variable = variable;
+        this.mark = mark.toString();
     }
 
     /** Makes the processes of a command members of this family. They may be members of other families too. */

@@ -16,7 +16,6 @@ import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.ProcessFamily;
 import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,11 +36,13 @@ public final class BuilderLauncher implements Launcher {
     private static final String SOURCE = "src";
     private static final String METADATA = "metadata";
 
+    /** A file name has at most 255 bytes, of which the prefix and the random digits of a build directory take 27. */
+    private static final int LONGEST_BUILD_NAME = 228;
+
     private final List<ExternalBuilder> builders;
     private final Path builds;
     private final ChaincodeDialer dialer;
     private final LauncherContext context;
-    private final ProcessFamily processes = new ProcessFamily(BuilderProcess.MARK);
 
     /**
      * @param builders in the order in which they are asked
@@ -77,10 +78,17 @@ public final class BuilderLauncher implements Launcher {
         return kept.isFinished() ? Optional.of(kept.databaseFiles()) : Optional.empty();
     }
 
-    /** Stops the processes that finished builds have left running, such as a compiler's daemon, and waits for that. Until then, other builds may use them. */
+    /**
+     * Stops all processes of builders, and waits for that: the chaincodes that a killed peer has left, or the daemons of finished builds, which other
+     * builds may use until then. Call it before the scratch directory is removed.
+     */
     public void stopDaemons() {
-        if (!builders.isEmpty() && !processes.terminate(context.grace())) {
-            log.warn("A process that an external builder has started survived SIGKILL");
+        try {
+            if (Files.exists(context.scratch()) && !BuilderProcess.all(context).terminate(context.grace())) {
+                log.warn("A process that an external builder has started survived SIGKILL");
+            }
+        } catch (IOException e) {
+            log.warn("Cannot look for the processes of external builders: reason={}", Printable.reason(e));
         }
     }
 
@@ -107,12 +115,12 @@ public final class BuilderLauncher implements Launcher {
         List<ExternalBuilder> present = builders.stream()
                 // On a Go peer, the builders after Fabric's own never see a service.
                 .takeWhile(builder -> !(isService && builder.isBuiltIn()))
-                .filter(builder -> builder.has("detect"))
+                .filter(builder -> !builder.isBuiltIn() && canRun(builder, "detect"))
                 .toList();
         if (present.isEmpty()) {
             return false;
         }
-        Path work = context.newScratchDirectory("build");
+        Path work = context.newScratchDirectory(scratchName(kept));
         try {
             for (String part : List.of(SOURCE, METADATA, KeptBuild.OUTPUT, KeptBuild.RELEASE)) {
                 PrivateFiles.createFolder(work.resolve(part));
@@ -132,6 +140,25 @@ public final class BuilderLauncher implements Launcher {
         } finally {
             Directories.discard(work);
         }
+    }
+
+    /** Builders are not told the package ID, so some read its hash from the name that a Go peer gives this directory. */
+    private static String scratchName(KeptBuild kept) {
+        String name = String.valueOf(kept.directory().getFileName());
+        return "fabric-" + name.substring(Math.max(0, name.length() - LONGEST_BUILD_NAME));
+    }
+
+    private static boolean canRun(ExternalBuilder builder, String program) {
+        if (builder.has(program)) {
+            return true;
+        }
+        Path file = builder.program(program);
+        log.warn(
+                "Skipping a program of an external builder: builder={} reason={} {}",
+                builder.name(),
+                file,
+                Files.exists(file) ? "is not executable" : "does not exist");
+        return false;
     }
 
     private static void unpack(ChaincodePackage source, Path work) throws IOException {
@@ -165,7 +192,7 @@ public final class BuilderLauncher implements Launcher {
                 SOURCE,
                 METADATA,
                 KeptBuild.OUTPUT);
-        if (builder.has("release")) {
+        if (Files.exists(builder.program("release")) && canRun(builder, "release")) {
             succeed(
                     "external builder failed to release: " + name + " release failed",
                     builder,
@@ -193,7 +220,7 @@ public final class BuilderLauncher implements Launcher {
     private BuilderProcess start(ExternalBuilder builder, String program, Path work, String... arguments)
             throws IOException {
         return BuilderProcess.start(
-                builder, program, Stream.of(arguments).map(work::resolve).toList(), processes, context);
+                builder, program, Stream.of(arguments).map(work::resolve).toList(), context);
     }
 
     private Build restore(PackageId id, KeptBuild kept) throws IOException {
@@ -205,7 +232,7 @@ public final class BuilderLauncher implements Launcher {
                 .orElseThrow(() -> new IOException("existing build could not be restored: chaincode '" + id
                         + "' was already built with builder '" + name + "', but that builder is no longer available;"
                         + " configure it again, or remove the build from externalbuilder/builds"));
-        return new RunnableBuild(id, kept, builder, processes, context);
+        return new RunnableBuild(id, kept, builder, context);
     }
 
     /** A build that has released a {@code connection.json}, which is read at every launch. */
@@ -227,6 +254,11 @@ public final class BuilderLauncher implements Launcher {
         @Override
         public Duration longestBackoff() {
             return ServiceLauncher.LONGEST_BACKOFF;
+        }
+
+        @Override
+        public int unaskedStarts() {
+            return Integer.MAX_VALUE;
         }
     }
 }

@@ -7,9 +7,13 @@ import dev.grapevine.proto.ProcessFamily;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -39,9 +43,18 @@ final class BuilderProcess {
         output = new ProgramOutput(line -> log.info("{} command={}", Printable.of(line), program));
     }
 
-    /** @param all the processes of all builders of this peer */
-    static BuilderProcess start(
-            ExternalBuilder builder, String program, List<Path> arguments, ProcessFamily all, LauncherContext context)
+    /**
+     * The processes of all builders of a peer, including those from before a kill of the peer. Their mark is the identity of the scratch
+     * directory, which outlives a killed peer and differs for every other peer on the host, even for one that runs on a copy of the data.
+     */
+    static ProcessFamily all(LauncherContext context) throws IOException {
+        Path scratch = context.scratch().toRealPath();
+        Object inode = Files.readAttributes(scratch, BasicFileAttributes.class).fileKey();
+        return new ProcessFamily(
+                MARK, UUID.nameUUIDFromBytes((scratch + " " + inode).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    static BuilderProcess start(ExternalBuilder builder, String program, List<Path> arguments, LauncherContext context)
             throws IOException {
         ProcessBuilder command = new ProcessBuilder(
                         Stream.concat(Stream.of(builder.program(program)), arguments.stream())
@@ -51,7 +64,7 @@ final class BuilderProcess {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         command.environment().clear();
         command.environment().putAll(builder.environment(context.environment()));
-        all.mark(command);
+        all(context).mark(command);
         BuilderProcess process = new BuilderProcess(builder, program, context.grace());
         context.threads().execute(() -> process.supervise(command));
         try {

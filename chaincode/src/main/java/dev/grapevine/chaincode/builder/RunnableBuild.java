@@ -13,7 +13,6 @@ import dev.grapevine.chaincode.server.PeerConnection;
 import dev.grapevine.chaincode.server.Registration;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.ProcessFamily;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** A build whose chaincode is started by its builder's {@code run}, and then dials the peer. */
-record RunnableBuild(PackageId id, KeptBuild kept, ExternalBuilder builder, ProcessFamily all, LauncherContext context)
-        implements Build {
+record RunnableBuild(PackageId id, KeptBuild kept, ExternalBuilder builder, LauncherContext context) implements Build {
     private static final PeerConnection.Tls NO_TLS =
             new PeerConnection.Tls(ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY);
 
@@ -47,12 +45,12 @@ record RunnableBuild(PackageId id, KeptBuild kept, ExternalBuilder builder, Proc
     }
 
     private Instance run(Registration registration) throws IOException {
-        Path launch = context.newScratchDirectory("run");
+        Path launch = context.newScratchDirectory("fabric-run");
         BuilderProcess process;
         try {
             Path file = launch.resolve("chaincode.json");
             Files.write(Files.createFile(file, PrivateFiles.ofFile(file)), describe(registration.connection()));
-            process = BuilderProcess.start(builder, "run", List.of(kept.output(), launch), all, context);
+            process = BuilderProcess.start(builder, "run", List.of(kept.output(), launch), context);
         } catch (IOException e) {
             Directories.discard(launch);
             throw e;

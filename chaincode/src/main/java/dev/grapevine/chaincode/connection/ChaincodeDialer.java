@@ -20,11 +20,6 @@ import javax.net.ssl.KeyManager;
 
 /** Connects to chaincode services. */
 public record ChaincodeDialer(NettyThreads network, StreamSettings streams) {
-    /** Chaincode servers close the connection of a client that pings more often. */
-    private static final long PING_SECONDS = 60;
-
-    private static final long PONG_SECONDS = 20;
-
     /**
      * Begins a connection.
      *
@@ -50,8 +45,8 @@ public record ChaincodeDialer(NettyThreads network, StreamSettings streams) {
                         ChannelOption.CONNECT_TIMEOUT_MILLIS,
                         Math.toIntExact(address.dialTimeout().toMillis()))
                 .maxInboundMessageSize(ChaincodeMessages.MAX_BYTES)
-                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(PONG_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTime(streams.pings().interval().toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(streams.pings().timeout().toMillis(), TimeUnit.MILLISECONDS)
                 .disableRetry();
         address.tls()
                 .map(ServiceAddress.Tls::domain)

@@ -54,5 +54,10 @@ public record ServiceLauncher(ChaincodeDialer dialer, TemplateValues values) imp
         public Duration longestBackoff() {
             return LONGEST_BACKOFF;
         }
+
+        @Override
+        public int unaskedStarts() {
+            return Integer.MAX_VALUE;
+        }
     }
 }

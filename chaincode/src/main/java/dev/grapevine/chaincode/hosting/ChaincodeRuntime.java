@@ -8,6 +8,7 @@ import dev.grapevine.chaincode.connection.ServiceLauncher;
 import dev.grapevine.chaincode.connection.TemplateValues;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.ChaincodeStreams;
+import dev.grapevine.chaincode.conversation.Pings;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
@@ -67,7 +68,8 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
         this.packages = packages;
         LaunchSettings settings = host.launch();
         ChaincodeHost.Threads threads = host.threads();
-        StreamSettings streams = StreamSettings.of(Protocol.V3, host.meters());
+        StreamSettings streams = StreamSettings.of(Protocol.V3, host.meters())
+                .withPings(Pings.outlasting(host.timeouts().execute()));
         server = new ChaincodeServer(
                 settings.server(),
                 host.self().mspId().name(),
@@ -80,9 +82,10 @@ final class ChaincodeRuntime implements ChaincodeStreams, AutoCloseable {
         scratch = home.resolve("scratch");
         LauncherContext context =
                 new LauncherContext(server, builds, threads.control(), scratch, System.getenv(), GRACE, host.meters());
-        Directories.discard(scratch);
         ChaincodeDialer dialer = new ChaincodeDialer(threads.network(), streams);
         builders = new BuilderLauncher(settings.builders(), home.resolve("builds"), dialer, context);
+        builders.stopDaemons();
+        Directories.discard(scratch);
         launches = new Launches(new LaunchContext(
                 launcher(settings, dialer, context),
                 packages,

@@ -153,8 +153,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         String said = answer.isOfChaincode() ? "" : answer.response().getMessage();
         if (said.endsWith(ChaincodeStream.TERMINATED)) {
             return Answer.refusal("chaincode " + proposal.chaincode()
-                    + " disconnected in the middle of the transaction; see its log and the peer's, and start"
-                    + " it again: " + said);
+                    + " disconnected in the middle of the transaction; see its log and the peer's: " + said);
         }
         return said.endsWith(ChaincodeStream.TIMEOUT)
                 ? Answer.refusal("chaincode " + proposal.chaincode()

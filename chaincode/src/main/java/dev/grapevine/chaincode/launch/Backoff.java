@@ -13,9 +13,24 @@ final class Backoff {
 
     private Duration last = Duration.ZERO;
     private boolean crashed;
+    private int starts;
+
+    /** Notes that an instance has been started. */
+    void started() {
+        starts++;
+    }
+
+    /** The instances that have been started since one last ran for a minute. */
+    int starts() {
+        return starts;
+    }
 
     Duration afterCrash(Duration uptime, Duration longest) {
-        if (uptime.compareTo(STABLE) >= 0 || !crashed) {
+        if (uptime.compareTo(STABLE) >= 0) {
+            starts = 0;
+            crashed = false;
+        }
+        if (!crashed) {
             crashed = true;
             last = Duration.ZERO;
             return last;

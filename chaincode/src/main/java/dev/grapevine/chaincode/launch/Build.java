@@ -29,6 +29,16 @@ public interface Build {
         return true;
     }
 
+    /** The number of failed launches in a row after which only a proposal starts the chaincode. Each may leave something behind, such as a Job. */
+    default int unaskedStarts() {
+        return 5;
+    }
+
+    /** Whether a chaincode that has crashed is started again before a proposal asks for it. */
+    default boolean restartsAfterCrash() {
+        return true;
+    }
+
     /** The longest backoff between two launches that no proposal has asked for. */
     default Duration longestBackoff() {
         return Backoff.LONGEST;

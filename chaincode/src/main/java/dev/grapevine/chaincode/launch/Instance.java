@@ -17,7 +17,12 @@ public interface Instance {
      */
     CompletableFuture<Void> stop(String reason);
 
-    /** The end of the chaincode's output, as far as it is not in the peer's log already. */
+    /** Takes the place of {@link #stop} if the launch has failed or the chaincode has disconnected, and keeps what may explain that. */
+    default CompletableFuture<Void> stopAfterFailure(String reason) {
+        return stop(reason);
+    }
+
+    /** Lines for the log that say how a failed chaincode has ended and what it has printed, as far as the log does not show that already. */
     default String lastOutput() {
         return "";
     }

@@ -18,7 +18,7 @@ public record LaunchStatus(Phase phase, String failure, boolean buildFailed) {
         /** The chaincode is being started or dialled, and has not registered yet. */
         LAUNCHING,
         RUNNING,
-        /** The last build or launch has failed, or the chaincode has disconnected. The next attempt follows after a backoff. */
+        /** The last build or launch has failed, or the chaincode has disconnected. The next attempt follows after a backoff, or at the next proposal. */
         FAILED;
 
         /** The name that operators see. */

@@ -12,13 +12,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The state machine of one package, with the states of {@link Phase}. A package has one launch at a time, and a launch starts its instance only
- * when the previous instance has stopped. A package that a channel uses is launched again after a backoff; a proposal does not wait for that.
+ * when the previous instance has stopped. A package that a channel uses is launched again after a backoff, as often as its {@link Build} allows; a proposal does not wait for that.
  * On the loop only, except for {@link #stream} and {@link #status}.
  */
 final class PackageRunner {
@@ -28,6 +29,7 @@ final class PackageRunner {
     private static final Duration LINGER = Duration.ofMillis(50);
 
     private static final String UNUSED = "no channel uses the package";
+    private static final String DORMANT = "; the next proposal starts the chaincode again";
     private static final String STALLED = "the chaincode has not answered its last transaction within"
             + " chaincode.executetimeout; see its log, and restart it if it hangs";
 
@@ -36,11 +38,17 @@ final class PackageRunner {
         final CompletableFuture<ChaincodeStream> ready = new CompletableFuture<>();
         final long begun = loop.nanoTime();
         final Scheduler.Timer timeout = loop.schedule(context.startTimeout(), () -> timedOut(this));
-        Duration longestBackoff = Backoff.LONGEST;
         boolean awaited;
 
         @Nullable
+        Build built;
+
+        @Nullable
         CompletableFuture<Instance> instance;
+
+        Duration longestBackoff() {
+            return built == null ? Backoff.LONGEST : built.longestBackoff();
+        }
     }
 
     private final PackageId id;
@@ -53,6 +61,10 @@ final class PackageRunner {
     private Scheduler.@Nullable Timer retry;
     private CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
     private boolean used;
+
+    /** Whether a failed package is left alone until a proposal arrives. */
+    private boolean dormant;
+
     private String failure = "";
     private long runningSince;
 
@@ -104,12 +116,13 @@ final class PackageRunner {
     void use(boolean byAnyChannel) {
         used = byAnyChannel;
         Launch current = launch;
-        if (used && current == null && retry == null) {
+        if (used && current == null && retry == null && !dormant) {
             begin();
         } else if (!used && current != null) {
             loop.schedule(LINGER, () -> release(current));
         } else if (!used) {
             cancelRetry();
+            publish();
         }
     }
 
@@ -123,7 +136,7 @@ final class PackageRunner {
 
     /** Ends the backoff, because the cause of the failures has probably been fixed. */
     void retryNow() {
-        if (retry != null) {
+        if (retry != null || dormant) {
             begin();
         }
     }
@@ -134,7 +147,7 @@ final class PackageRunner {
         backoff = new Backoff();
         cancelRetry();
         if (launch != null) {
-            end(launch, new LaunchException("", reason));
+            end(launch, new LaunchException("", reason), Instance::stop);
         }
         publish();
     }
@@ -153,7 +166,8 @@ final class PackageRunner {
                 failed(next, error);
                 return;
             }
-            next.longestBackoff = built.longestBackoff();
+            next.built = built;
+            backoff.started();
             CompletableFuture<Instance> instance =
                     stopped.thenApplyAsync(gone -> start(next, built), context.threads());
             next.instance = instance;
@@ -222,47 +236,58 @@ final class PackageRunner {
         LaunchException cause = LaunchException.of("error starting container: error starting container", error);
         measure(current, false);
         context.meters().counter(counter, "chaincode", id.text()).increment();
-        Duration wait = backoff.afterFailure(current.longestBackoff);
+        Duration wait = backoff.afterFailure(current.longestBackoff());
         recover(current, cause, wait.compareTo(build.untilRetry()) > 0 ? wait : build.untilRetry());
     }
 
     private void disconnected(Launch current, String reason) {
         Duration uptime = Duration.ofNanos(loop.nanoTime() - runningSince);
-        recover(current, new LaunchException("", reason), backoff.afterCrash(uptime, current.longestBackoff));
+        recover(current, new LaunchException("", reason), backoff.afterCrash(uptime, current.longestBackoff()));
     }
 
     private void recover(Launch current, LaunchException cause, Duration wait) {
         // The log names a failure once, however often the launch is repeated.
         boolean isNew = !cause.reason().equals(failure);
         failure = cause.reason();
-        if (used) {
+        dormant = used && !mayRestart(current);
+        if (used && !dormant) {
             retry = loop.schedule(wait, this::begin);
         }
-        end(current, cause);
+        end(current, cause, Instance::stopAfterFailure);
         if (isNew) {
-            log.warn("Chaincode is unavailable: package={} reason={}", id, Printable.lines(failure));
+            log.warn("Chaincode is unavailable: package={} reason={}", id, Printable.lines(status.failure()));
             logOutput(current);
+        } else if (dormant && !current.awaited) {
+            log.warn("Chaincode keeps failing, and is not started again until a proposal arrives: package={}", id);
         }
+    }
+
+    /** A failed build is always repeated, because its package is not announced and so attracts no proposals. */
+    private boolean mayRestart(Launch failed) {
+        Build built = failed.built;
+        return built == null
+                || (backoff.starts() < built.unaskedStarts() && (stream == null || built.restartsAfterCrash()));
     }
 
     private void logOutput(Launch current) {
         if (current.instance != null) {
-            CompletableFuture<Void> unused = current.instance.thenAcceptBoth(stopped, (instance, gone) -> {
-                if (!instance.lastOutput().isEmpty()) {
-                    log.warn("Last output of chaincode {}:\n{}", id, Printable.lines(instance.lastOutput()));
-                }
-            });
+            CompletableFuture<Void> unused = current.instance.thenAcceptBoth(
+                    stopped,
+                    (instance, gone) -> instance.lastOutput()
+                            .lines()
+                            .forEach(line -> log.warn("Chaincode failure: package={} {}", id, Printable.of(line))));
         }
     }
 
-    private void end(Launch current, LaunchException cause) {
+    private void end(
+            Launch current, LaunchException cause, BiFunction<Instance, String, CompletableFuture<Void>> stop) {
         launch = null;
         current.timeout.cancel();
         connected(null);
         current.ready.completeExceptionally(forClients(cause));
         if (current.instance != null) {
             stopped = current.instance
-                    .thenComposeAsync(instance -> instance.stop(cause.reason()), context.threads())
+                    .thenComposeAsync(instance -> stop.apply(instance, cause.reason()), context.threads())
                     .exceptionally(neverStarted -> null);
         }
     }
@@ -272,6 +297,7 @@ final class PackageRunner {
     }
 
     private void cancelRetry() {
+        dormant = false;
         if (retry != null) {
             retry.cancel();
             retry = null;
@@ -285,7 +311,7 @@ final class PackageRunner {
     }
 
     private void publish() {
-        status = new LaunchStatus(phase(), failure, build.hasFailed());
+        status = new LaunchStatus(phase(), dormant ? failure + DORMANT : failure, build.hasFailed());
     }
 
     private void connected(@Nullable ChaincodeStream open) {

@@ -14,6 +14,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -31,16 +32,15 @@ import org.slf4j.LoggerFactory;
 public final class ChaincodeServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ChaincodeServer.class);
 
-    /** Shims ping once a minute. A chaincode on a host that has gone is noticed by the server's own pings. */
+    /** Shims ping once a minute. */
     private static final long PING_SECONDS = 60;
 
     /** A chaincode that a debugger has paused answers no pings, so dev mode has a Go peer's interval. */
-    private static final long DEV_PING_SECONDS = TimeUnit.HOURS.toSeconds(2);
+    private static final Duration DEV_PING = Duration.ofHours(2);
 
     /** The transactions that have waited for a launch get the CPU before the next certificate is issued. */
     private static final long AFTER_LAUNCH_MILLIS = 200;
 
-    private static final long PONG_SECONDS = 20;
     private static final long HANDSHAKE_SECONDS = 30;
     private static final long CLOSE_SECONDS = 2;
     private static final int CALLS_PER_CONNECTION = 4;
@@ -124,8 +124,9 @@ public final class ChaincodeServer implements AutoCloseable {
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .maxConnectionIdle(PING_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTime(settings.devMode() ? DEV_PING_SECONDS : PING_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(PONG_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTime(
+                        (settings.devMode() ? DEV_PING : streams.pings().interval()).toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(streams.pings().timeout().toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveTime(PING_SECONDS / 2, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .addService(service());

@@ -211,4 +211,17 @@ class BuilderLauncherTest extends BuilderFixture {
         assertThatThrownBy(peer(builders.running("exit 7")).open(shop)::join).hasMessageContaining("exit status 7");
         assertThat(builders.calls()).containsExactly("plain run", "plain detect", "plain build", "plain run");
     }
+
+    @ParameterizedTest
+    @CsvSource({"4", "175"})
+    void theBuildDirectoryEndsWithThePackagesHashAsOnAGoPeer(int labelLength) throws IOException {
+        ChaincodePackage source = new TestArchive().asPackage("golang", "x".repeat(labelLength));
+
+        host.install(
+                peer(builders.add("k8s", "detect", "", "build", "basename \"$(dirname \"$1\")\" >\"$NOTES/name\"")),
+                source);
+
+        assertThat(builders.note("name").strip())
+                .matches("fabric-x{4,}-" + source.id().text().substring(labelLength + 1) + "\\d+");
+    }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.TestHost;
 import dev.grapevine.chaincode.TestShim;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.launch.Launches;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -199,5 +201,22 @@ class RunnableBuildTest extends BuilderFixture {
 
             assertThat(builders.alive()).isEmpty();
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aStartingPeerStopsTheProcessesOfItsKilledPredecessorButNotThoseOfAnotherPeer(@TempDir Path elsewhere)
+            throws IOException {
+        CompletableFuture<?> unused = installed(builders.running(RUN)).open(shop);
+        builders.note("launch-1");
+
+        try (TestHost other = new TestHost(elsewhere)) {
+            Files.createDirectories(other.scratch);
+            new BuilderLauncher(List.of(), builds, other.dialer(), other.context(true)).stopDaemons();
+        }
+        assertThat(builders.alive()).hasSize(1);
+
+        new BuilderLauncher(List.of(), builds, host.dialer(), host.context(true)).stopDaemons();
+        assertThat(builders.alive()).isEmpty();
     }
 }

@@ -30,6 +30,8 @@ import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The state machine of packages in virtual time, with a launcher whose builds and instances the test completes. */
 class LaunchesTest {
@@ -201,22 +203,79 @@ class LaunchesTest {
     @Test
     void aCrashedChaincodeIsRestartedAtOnceAndThenWithGrowingBackoffUntilItHasRunForAMinute() {
         use(shop);
-        for (int crashes = 1; crashes <= 9; crashes++) {
+        for (int crashes = 1; crashes <= 4; crashes++) {
             last(runs).register();
             last(runs).crash();
             int next = crashes + 1;
             time.runUntil(() -> runs.size() == next, Duration.ofMinutes(2));
         }
-        assertThat(runs)
-                .extracting(run -> run.second - runs.get(0).second)
-                .containsExactly(0L, 0L, 1L, 3L, 7L, 15L, 31L, 63L, 123L, 183L);
+        assertThat(runs).extracting(run -> run.second - runs.get(0).second).containsExactly(0L, 0L, 1L, 3L, 7L);
         assertThat(launches.status(shop)).isEqualTo(new LaunchStatus(Phase.LAUNCHING, "it has crashed", false));
 
         last(runs).register();
         time.runFor(Duration.ofMinutes(1));
         last(runs).crash();
-        assertThat(runs).hasSize(11);
+        assertThat(runs).hasSize(6);
         assertThat(builds).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void afterFiveFailuresOnlyAProposalStartsAChaincode(boolean registers) {
+        for (int minutes = 0; minutes < 20; minutes++) {
+            use(shop);
+            if (registers) {
+                last(runs).register();
+            }
+            last(runs).crash();
+            time.runFor(Duration.ofMinutes(1));
+        }
+        assertThat(runs).hasSize(5);
+        assertThat(launches.status(shop).failure())
+                .isEqualTo("it has crashed; the next proposal starts the chaincode again");
+
+        propose(shop);
+        last(runs).crash();
+        time.runFor(Duration.ofHours(1));
+        assertThat(runs).hasSize(6);
+
+        propose(shop);
+        last(runs).register();
+        time.runFor(Duration.ofMinutes(1));
+        last(runs).crash();
+        assertThat(runs).as("after a minute of health").hasSize(8);
+    }
+
+    @Test
+    void aServiceIsDialledForEverWithABackoffOfAMinuteAtMost() {
+        buildsAtOnce = false;
+        use(shop);
+        last(builds).complete(Optional.of(new Build() {
+            @Override
+            public Instance start() {
+                return new Run(shop);
+            }
+
+            @Override
+            public boolean canVanish() {
+                return false;
+            }
+
+            @Override
+            public int unaskedStarts() {
+                return Integer.MAX_VALUE;
+            }
+        }));
+        settle();
+        for (int failures = 1; failures <= 8; failures++) {
+            last(runs).crash();
+            int next = failures + 1;
+            time.runUntil(() -> runs.size() == next, Duration.ofMinutes(2));
+        }
+
+        assertThat(runs)
+                .extracting(run -> run.second - runs.get(0).second)
+                .containsExactly(0L, 1L, 3L, 7L, 15L, 31L, 63L, 123L, 183L);
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.TestHost;
 import dev.grapevine.chaincode.TestShim;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.chaincode.conversation.Pings;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.FrameMarshaller;
@@ -15,6 +16,10 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,6 +29,9 @@ import java.security.KeyFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.ChaincodeSupportGrpc;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -199,5 +207,34 @@ class ChaincodeServerTest {
                 .contains("peer will not accept external chaincode connection shop:01 (except in dev mode)");
         assertThat(new TestShim("", server.open(), Optional.empty()).end())
                 .contains("First message needs to be a register");
+    }
+
+    @Test
+    void aPingWaitsLongerThanATransactionMayTake() {
+        assertThat(Pings.outlasting(Duration.ofSeconds(300)).timeout()).isGreaterThan(Duration.ofSeconds(300));
+    }
+
+    @Test
+    void aChaincodeThatAnswersNoPingWithinTheGivenTimeoutIsDisconnected() throws Exception {
+        host.pings = new Pings(Duration.ofMillis(50), Duration.ofMillis(500));
+        Registration launch = host.server(false).expect(SHOP);
+        EventLoopGroup ofChaincode = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        ManagedChannel channel = ClientChannels.to(launch.connection().address(), null)
+                .eventLoopGroup(ofChaincode)
+                .channelType(NioSocketChannel.class)
+                .build();
+        try {
+            ClientCall<ChaincodeMessage, ChaincodeMessage> call =
+                    channel.newCall(ChaincodeSupportGrpc.getRegisterMethod(), CallOptions.DEFAULT);
+            call.start(new ClientCall.Listener<>() {}, new Metadata());
+            call.sendMessage(TestShim.register(SHOP.text()));
+            CompletableFuture<String> ended = launch.ready().join().ended().orTimeout(30, TimeUnit.SECONDS);
+
+            // The only thread of the chaincode is busy, as in Node.js.
+            assertThat(ofChaincode.submit(ended::join).get()).contains("disconnected");
+        } finally {
+            channel.shutdownNow();
+            Object unused = ofChaincode.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
     }
 }

@@ -5,10 +5,13 @@ import dev.grapevine.crypto.pem.PemText;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -60,6 +63,18 @@ public record TlsTrust(List<X509Certificate> servers, List<X509Certificate> clie
                     .orElseThrow(() -> new IllegalStateException("no PKIX manager of " + TrustManager.class));
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("every Java platform has PKIX and PKCS12", e);
+        }
+    }
+
+    /** Checks that a server's certificate names the host that was dialled, by Go's rules. */
+    public static void requireHost(X509Certificate certificate, String host) throws SSLException {
+        try {
+            if (!new DialledHost(host).isNamedBy(certificate)) {
+                throw new SSLPeerUnverifiedException(
+                        "its certificate is valid for " + DialledHost.namesIn(certificate) + ", not " + host);
+            }
+        } catch (CertificateParsingException e) {
+            throw new SSLException("the names in its certificate cannot be read", e);
         }
     }
 }
