@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param permittedKeepAlive the fastest keepalive we tolerate ({@code peer.keepalive.minInterval}, 60 s)
  * @param connectionTimeout for an inbound connection to finish its TLS handshake ({@code peer.connectiontimeout}, 5 s)
  * @param incompleteRequestBytes the total size of requests that are still arriving, whose senders are not known yet
- *     ({@code peer.limits.incompleteRequestBytes}, 32 MiB); it also limits the size of one request
+ *     ({@code peer.limits.incompleteRequestBytes}, 32 MiB); it also limits the size of one request, unless that installs a chaincode package
  */
 public record TransportConfig(
         int maxMessageBytes,

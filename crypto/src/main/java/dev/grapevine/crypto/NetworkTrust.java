@@ -171,7 +171,10 @@ public final class NetworkTrust implements MessageCrypto {
         Msp local = trust.local();
         MSPPrincipal principal = SignaturePolicy.role(local.id().name(), role);
         return local.deserialize(signed.identity()).then(identity -> {
-            if (!identity.verify(signed.signature(), signed.data())) {
+            boolean good = signed.isDigest()
+                    ? identity.verifyDigest(signed.signature(), signed.data())
+                    : identity.verify(signed.signature(), signed.data());
+            if (!good) {
                 return Verdict.rejected("bad-signature", "the signature was not made by " + identity);
             }
             return identity.satisfies(principal)

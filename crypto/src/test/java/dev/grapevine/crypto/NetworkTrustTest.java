@@ -12,6 +12,7 @@ import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Sha256;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Config;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
@@ -175,5 +176,20 @@ class NetworkTrustTest {
                 .isFalse();
         assertThat(trust.evaluateLocalAdmin(signed(MadeChannel.admin(ORG1))).isAccepted())
                 .isTrue();
+    }
+
+    @Test
+    void theLocalPoliciesCheckASignatureByTheDigestOfItsMessage() {
+        SignedData admin = signed(MadeChannel.admin(ORG1));
+        SignedData user = signed(MadeChannel.user(ORG1));
+
+        assertThat(isAdminByDigest(admin, MESSAGE)).isTrue();
+        assertThat(isAdminByDigest(admin, MESSAGE.concat(MESSAGE))).isFalse();
+        assertThat(isAdminByDigest(user, MESSAGE)).isFalse();
+    }
+
+    private boolean isAdminByDigest(SignedData signed, ByteString message) {
+        return trust.evaluateLocalAdmin(new SignedData(signed.identity(), Sha256.of(message), signed.signature(), true))
+                .isAccepted();
     }
 }

@@ -3,6 +3,8 @@ package dev.grapevine.docker;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.Archive;
+import dev.grapevine.chaincode.launch.CrashOutput;
 import dev.grapevine.chaincode.launch.Instance;
 import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.LauncherContext;
@@ -107,7 +109,7 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
                     files.add(file.path(), file.content().apply(peer.tls().get()));
                 }
             }
-            engine.upload(names.container(), "/", archive.toByteString());
+            engine.upload(names.container(), "/", Archive.Packed.of(archive.toByteString()));
         }
     }
 

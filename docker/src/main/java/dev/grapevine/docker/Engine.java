@@ -1,6 +1,7 @@
 package dev.grapevine.docker;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.proto.Printable;
@@ -145,11 +146,15 @@ final class Engine {
                 .string();
     }
 
-    void upload(String container, String directory, ByteString archive) throws IOException {
+    void upload(String container, String directory, Archive.Packed archive) throws IOException {
         call(
                         "PUT",
                         of(container, "/archive?path=" + encode(directory)),
-                        new Exchange.Body(TAR, archive.size(), archive::writeTo),
+                        new Exchange.Body(TAR, archive.size(), out -> {
+                            try (InputStream content = archive.bytes().open()) {
+                                content.transferTo(out);
+                            }
+                        }),
                         archive.size() < BRIEF_BYTES ? BRIEF : UNLIMITED)
                 .close();
     }

@@ -57,7 +57,7 @@ record ImageBuild(DockerSettings settings, Engine engine, LauncherContext contex
                         "AttachStderr",
                         true));
         try {
-            engine.upload(container, "/chaincode/input", source.code());
+            engine.upload(container, "/chaincode/input", source.sources());
             ProgramOutput output = new ProgramOutput(line -> log.debug("{}", Printable.of(line)));
             try (output;
                     Exchange attached = engine.attach(container)) {

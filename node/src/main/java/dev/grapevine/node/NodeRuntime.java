@@ -17,6 +17,8 @@ import dev.grapevine.node.storage.FileMembershipSnapshot;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.EventLoop;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,6 +31,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.peer.EndorserGrpc;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -137,10 +140,15 @@ public final class NodeRuntime<P extends NodeParts> {
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess(settings.comm().transport().incompleteRequestBytes()),
                 (from, why) -> loop.execute(() -> member.refused(from, why)));
+        MethodDescriptor<?, ?> proposals = EndorserGrpc.getProcessProposalMethod();
+        List<ServerServiceDefinition> services = parts.services();
+        if (services.stream().anyMatch(service -> service.getMethod(proposals.getFullMethodName()) != null)) {
+            admission.spool(proposals, options.storage().resolve("spool"), resources.services());
+        }
         // The port is taken at once; whoever calls has to wait until there is something to answer with.
         admission.hold();
         GossipServer server =
-                GossipServer.start(options.listenAddress(), resources, transport, admission, parts.services(), meters);
+                GossipServer.start(options.listenAddress(), resources, transport, admission, services, meters);
         life.atEnd(server::stop);
         parts.open();
         NodeWatch watch = new NodeWatch(loop, meters);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A request of the size of a Java chaincode package with all its jars. */
+/** A large request that installs no package. */
 @Tag("system")
 class LargeRequestTest {
     private static final SignedProposal MALFORMED = SignedProposal.newBuilder()
@@ -29,13 +29,17 @@ class LargeRequestTest {
     Path directory;
 
     @Test
-    void reachesTheEndorserOnlyWhereTheLimitIsRaised() throws Exception {
+    void reachesTheEndorserWhereTheLimitIsRaisedAndIsToldTheLimitElsewhere() throws Exception {
         try (TestNetwork network = new TestNetwork(directory)) {
             Status raised = send(network, 0, Map.of("CORE_PEER_LIMITS_INCOMPLETEREQUESTBYTES", "120000000"));
             assertThat(raised.getDescription()).contains("unmarshal");
             assertThat(network.refusals("too-much-unfinished")).isZero();
 
-            assertThat(send(network, 1, Map.of()).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+            assertThat(send(network, 1, Map.of()).toString())
+                    .contains("RESOURCE_EXHAUSTED", "peer.limits.incompleteRequestBytes");
+            assertThat(send(network, 2, Map.of("CORE_PEER_MAXRECVMSGSIZE", "1000000"))
+                            .toString())
+                    .contains("RESOURCE_EXHAUSTED", "1000000 bytes (peer.maxRecvMsgSize)");
             eventually(() -> assertThat(network.refusals("too-much-unfinished")).isPositive());
         }
     }

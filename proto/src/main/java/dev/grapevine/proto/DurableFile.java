@@ -1,7 +1,9 @@
 package dev.grapevine.proto;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +23,13 @@ public record DurableFile(Path path) {
     }
 
     public void replace(byte[] content) throws IOException {
+        replaceWith(new ByteArrayInputStream(content));
+    }
+
+    public void replaceWith(InputStream content) throws IOException {
         Path fresh = path.resolveSibling(path.getFileName() + ".new");
         try (FileChannel channel = FileChannel.open(fresh, REPLACE, PrivateFiles.ofFile(fresh))) {
-            ByteBuffer buffer = ByteBuffer.wrap(content);
-            while (buffer.hasRemaining()) {
-                channel.write(buffer);
-            }
+            content.transferTo(Channels.newOutputStream(channel));
             channel.force(true);
         }
         Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -2,6 +2,7 @@ package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.security.DigestOutputStream;
@@ -35,6 +36,13 @@ public final class Sha256 {
         } catch (IOException e) {
             throw new UncheckedIOException("writing to a digest cannot fail", e);
         }
+        return ByteString.copyFrom(digest.digest());
+    }
+
+    /** SHA-256 of the rest of a stream. */
+    public static ByteString ofStream(InputStream bytes) throws IOException {
+        MessageDigest digest = digest();
+        bytes.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         return ByteString.copyFrom(digest.digest());
     }
 

@@ -64,7 +64,9 @@ class BoundedRequestsTest {
                 .build()
                 .toByteArray();
 
-        assertThatThrownBy(() -> send(large)).hasMessage(REFUSED_AS_EMPTY);
+        assertThatThrownBy(() -> send(large))
+                .hasMessage(
+                        "RESOURCE_EXHAUSTED: the request is too large: the limit of /discovery.Discovery/Discover is 1048576 bytes");
     }
 
     @Test

@@ -163,7 +163,7 @@ public final class BuilderLauncher implements Launcher {
 
     private static void unpack(ChaincodePackage source, Path work) throws IOException {
         try {
-            Archive.unpack(source.code(), work.resolve(SOURCE));
+            Archive.unpack(source.sources(), work.resolve(SOURCE));
         } catch (IOException e) {
             throw new IOException(
                     "could not create build context: could not untar source package: " + Printable.reason(e), e);

@@ -87,7 +87,7 @@ public record ServiceAddress(Endpoint address, Duration dialTimeout, Optional<Tl
     }
 
     private static ByteString file(ChaincodePackage contents) throws IOException {
-        return Archive.find(contents.code(), FILE)
+        return Archive.find(contents.sources(), FILE)
                 .orElseThrow(() -> new IOException(
                         "there is no " + FILE + " in code.tar.gz, which says where the chaincode is served"));
     }

@@ -11,7 +11,11 @@ import dev.grapevine.proto.Sha256;
  */
 public record PackageId(String text) {
     public static PackageId of(String label, ByteString file) {
-        return new PackageId(label + ":" + Hex.of(Sha256.of(file)));
+        return ofHash(label, Sha256.of(file));
+    }
+
+    public static PackageId ofHash(String label, ByteString sha256) {
+        return new PackageId(label + ":" + Hex.of(sha256));
     }
 
     public String label() {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.definition.StoredDefinition;
+import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.install.PackageIndexes;
@@ -71,7 +72,8 @@ public final class IndexDeclarations {
 
     private static SortedMap<String, ByteString> metaInf(InstalledPackages packages, PackageId id) {
         try {
-            ByteString file = packages.file(id).orElseThrow(() -> new IOException("the package " + id + " is gone"));
+            Archive.Packed file =
+                    packages.archive(id).orElseThrow(() -> new IOException("the package " + id + " is gone"));
             return ChaincodePackage.installed(id, file).databaseFiles();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

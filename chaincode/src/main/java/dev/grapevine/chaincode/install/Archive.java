@@ -1,6 +1,8 @@
 package dev.grapevine.chaincode.install;
 
+import com.google.common.io.MoreFiles;
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Sha256;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -42,6 +46,10 @@ public final class Archive {
     /** The wanted files are small or compressed themselves, so together they exceed twice the archive's size by this much at most. */
     private static final int MAX_GROWTH = 1 << 20;
 
+    /** They are read into memory, so they have this limit too. */
+    private static final int MAX_WANTED = 16 << 20;
+
+    private static final int BUFFER = 64 << 10;
     private static final String PERMISSIONS = "rwxrwxrwx";
 
     /** Takes the regular files and directories of an archive in their order. */
@@ -50,18 +58,92 @@ public final class Archive {
         void visit(TarArchiveEntry entry, InputStream content) throws IOException;
     }
 
+    /** Reads bytes from their start. */
+    @FunctionalInterface
+    public interface Opener {
+        InputStream open() throws IOException;
+    }
+
+    /** An archive that can be read any number of times, and need not be in memory. */
+    public record Packed(long size, Opener bytes) {
+        public static Packed of(ByteString archive) {
+            return new Packed(archive.size(), archive::newInput);
+        }
+
+        /** A part of a file that does not change. */
+        public static Packed of(Path file, long offset, long size) {
+            return new Packed(size, MoreFiles.asByteSource(file).slice(offset, size)::openBufferedStream);
+        }
+
+        public ByteString sha256() throws IOException {
+            try (InputStream content = bytes.open()) {
+                return Sha256.ofStream(content);
+            }
+        }
+
+        /** Copies all bytes to the heap. */
+        public ByteString load() throws IOException {
+            try (InputStream content = bytes.open()) {
+                return ByteString.readFrom(content);
+            }
+        }
+    }
+
     private Archive() {}
 
-    /** The named files of a package, as far as it has them. */
-    static SortedMap<String, ByteString> ofPackage(ByteString file, Set<String> names) throws IOException {
-        return collect(file, PACKAGE, name -> Optional.of(name).filter(names::contains));
+    /** The named files of a package, as far as it has them. They are unpacked anew whenever they are read. */
+    static Map<String, Packed> ofPackage(Packed file, Set<String> names) throws IOException {
+        Map<String, Packed> files = new HashMap<>();
+        int[] count = {0};
+        read(file, PACKAGE, (entry, content) -> {
+            int index = count[0]++;
+            if (!entry.isDirectory() && names.contains(entry.getName())) {
+                if (entry.getSize() > 2L * file.size() + MAX_GROWTH) {
+                    throw tooLarge(entry, "twice the archive's size for the files that the peer reads");
+                }
+                files.put(entry.getName(), new Packed(entry.getSize(), () -> openEntry(file, index)));
+            }
+        });
+        return files;
+    }
+
+    /** The archive has been read before, and is within all limits. */
+    private static InputStream openEntry(Packed file, int index) throws IOException {
+        InputStream compressed = file.bytes().open();
+        try {
+            TarArchiveInputStream tar =
+                    new TarArchiveInputStream(new GZIPInputStream(compressed, BUFFER), StandardCharsets.UTF_8.name());
+            for (int i = 0; i <= index; i++) {
+                tar.getNextEntry();
+            }
+            return tar;
+        } catch (IOException e) {
+            compressed.close();
+            throw e;
+        }
+    }
+
+    /** Reads a small file of a package into memory. */
+    static ByteString load(String name, Packed file) throws IOException {
+        if (file.size() > MAX_WANTED) {
+            throw new IOException(name + " exceeds the package limit: " + (MAX_WANTED >> 20) + " MiB");
+        }
+        return file.load();
+    }
+
+    public static Optional<ByteString> find(ByteString code, String wanted) throws IOException {
+        return find(Packed.of(code), wanted);
     }
 
     /** A file of {@code code.tar.gz}. Its name in the archive may have {@code ./} in front. */
-    public static Optional<ByteString> find(ByteString code, String wanted) throws IOException {
+    public static Optional<ByteString> find(Packed code, String wanted) throws IOException {
         return Optional.ofNullable(
                 collect(code, CODE, name -> Optional.of(plain(name)).filter(wanted::equals))
                         .get(wanted));
+    }
+
+    public static SortedMap<String, ByteString> below(ByteString code, String directory) throws IOException {
+        return below(Packed.of(code), directory);
     }
 
     /**
@@ -69,7 +151,7 @@ public final class Archive {
      *
      * @param directory with a slash at its end
      */
-    public static SortedMap<String, ByteString> below(ByteString code, String directory) throws IOException {
+    public static SortedMap<String, ByteString> below(Packed code, String directory) throws IOException {
         return collect(
                 code,
                 ANY_CODE,
@@ -78,11 +160,15 @@ public final class Archive {
                         .map(path -> path.substring(directory.length())));
     }
 
+    public static void unpack(ByteString code, Path directory) throws IOException {
+        unpack(Packed.of(code), directory);
+    }
+
     /**
      * Writes {@code code.tar.gz} into an empty directory. Nothing can be written outside of it, since there are no links and every path is
      * checked. Files keep their modes, except that their owner can always read and write them and nobody else can write them.
      */
-    public static void unpack(ByteString code, Path directory) throws IOException {
+    public static void unpack(Packed code, Path directory) throws IOException {
         read(code, CODE, (entry, content) -> {
             Path target = directory.resolve(relativePath(entry.getName()));
             if (entry.isDirectory()) {
@@ -122,15 +208,18 @@ public final class Archive {
 
     /** @param keys gives the key in the result for the name of a wanted file */
     private static SortedMap<String, ByteString> collect(
-            ByteString compressed, Limits limits, Function<String, Optional<String>> keys) throws IOException {
+            Packed compressed, Limits limits, Function<String, Optional<String>> keys) throws IOException {
         SortedMap<String, ByteString> files = new TreeMap<>();
-        long[] room = {2L * compressed.size() + MAX_GROWTH};
+        long[] room = {Math.min(MAX_WANTED, 2 * compressed.size() + MAX_GROWTH)};
         read(compressed, limits, (entry, content) -> {
             Optional<String> key = entry.isDirectory() ? Optional.empty() : keys.apply(entry.getName());
             if (key.isPresent()) {
                 room[0] -= entry.getSize() + key.get().length();
                 if (room[0] < 0) {
-                    throw tooLarge(entry, "twice the archive's size for the files that the peer reads");
+                    throw tooLarge(
+                            entry,
+                            "twice the archive's size, and at most " + (MAX_WANTED >> 20)
+                                    + " MiB, for the files that the peer reads");
                 }
                 files.put(key.get(), ByteString.readFrom(content));
             }
@@ -138,9 +227,10 @@ public final class Archive {
         return files;
     }
 
-    private static void read(ByteString compressed, Limits limits, Visitor visitor) throws IOException {
-        HeaderLimit headers = new HeaderLimit(new GZIPInputStream(compressed.newInput()));
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(headers, StandardCharsets.UTF_8.name())) {
+    private static void read(Packed compressed, Limits limits, Visitor visitor) throws IOException {
+        try (InputStream content = compressed.bytes().open();
+                HeaderLimit headers = new HeaderLimit(new GZIPInputStream(content, BUFFER));
+                TarArchiveInputStream tar = new TarArchiveInputStream(headers, StandardCharsets.UTF_8.name())) {
             long bytes = 0;
             int entries = 0;
             for (TarArchiveEntry entry = headers.next(tar); entry != null; entry = headers.next(tar)) {

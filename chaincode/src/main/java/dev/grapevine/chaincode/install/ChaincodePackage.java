@@ -6,6 +6,7 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,10 +20,11 @@ import java.util.regex.Pattern;
  *
  * @param type of the chaincode inside, in lower case
  * @param metadata the file {@code metadata.json}
- * @param code the file {@code code.tar.gz}
- * @param file the whole package; its hash is in the id
+ * @param sources the file {@code code.tar.gz}, which may be too large for the heap
+ * @param archive the whole package; its hash is in the id
  */
-public record ChaincodePackage(PackageId id, String type, ByteString metadata, ByteString code, ByteString file) {
+public record ChaincodePackage(
+        PackageId id, String type, ByteString metadata, Archive.Packed sources, Archive.Packed archive) {
     /** The type of chaincodes that run by themselves and are called over the network. */
     public static final String SERVICE = "ccaas";
 
@@ -35,15 +37,23 @@ public record ChaincodePackage(PackageId id, String type, ByteString metadata, B
     private static final String DATABASE = "statedb/";
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.+-]*");
 
+    public ChaincodePackage(PackageId id, String type, ByteString metadata, ByteString code, ByteString file) {
+        this(id, type, metadata, Archive.Packed.of(code), Archive.Packed.of(file));
+    }
+
+    public static ChaincodePackage read(ByteString file) {
+        return read(Archive.Packed.of(file));
+    }
+
     /**
      * Reads a package that is to be installed.
      *
      * @throws EndorsementException if the file is no package, with Fabric's text
      */
-    public static ChaincodePackage read(ByteString file) {
+    public static ChaincodePackage read(Archive.Packed file) {
         try {
-            Map<String, ByteString> files = Archive.ofPackage(file, Set.of(METADATA, CODE));
-            ByteString metadata = part(files, METADATA);
+            Map<String, Archive.Packed> files = Archive.ofPackage(file, Set.of(METADATA, CODE));
+            ByteString metadata = Archive.load(METADATA, part(files, METADATA));
             // Go refuses a path that is no string, although only its Docker build reads the path.
             field(metadata, "path");
             String label = field(metadata, "label");
@@ -52,16 +62,21 @@ public record ChaincodePackage(PackageId id, String type, ByteString metadata, B
                         + "'. Label must be non-empty, can only consist of alphanumerics, symbols from '.+-_', and can"
                         + " only begin with alphanumerics");
             }
-            return new ChaincodePackage(PackageId.of(label, file), type(metadata), metadata, part(files, CODE), file);
+            return new ChaincodePackage(
+                    PackageId.ofHash(label, file.sha256()), type(metadata), metadata, part(files, CODE), file);
         } catch (IOException e) {
             throw new EndorsementException("could not parse as a chaincode install package: " + e.getMessage());
         }
     }
 
-    /** Reads a package that this peer, an earlier release or a Go peer has installed. */
     public static ChaincodePackage installed(PackageId id, ByteString file) throws IOException {
-        Map<String, ByteString> files = Archive.ofPackage(file, Set.of(METADATA, CODE));
-        ByteString metadata = part(files, METADATA);
+        return installed(id, Archive.Packed.of(file));
+    }
+
+    /** Reads a package that this peer, an earlier release or a Go peer has installed. */
+    public static ChaincodePackage installed(PackageId id, Archive.Packed file) throws IOException {
+        Map<String, Archive.Packed> files = Archive.ofPackage(file, Set.of(METADATA, CODE));
+        ByteString metadata = Archive.load(METADATA, part(files, METADATA));
         String type;
         try {
             type = type(metadata);
@@ -72,8 +87,8 @@ public record ChaincodePackage(PackageId id, String type, ByteString metadata, B
         return new ChaincodePackage(id, type, metadata, part(files, CODE), file);
     }
 
-    private static ByteString part(Map<String, ByteString> files, String name) throws IOException {
-        ByteString part = files.get(name);
+    private static Archive.Packed part(Map<String, Archive.Packed> files, String name) throws IOException {
+        Archive.Packed part = files.get(name);
         if (part == null) {
             throw new IOException("did not find " + name + " in the package");
         }
@@ -86,6 +101,24 @@ public record ChaincodePackage(PackageId id, String type, ByteString metadata, B
 
     private static String field(ByteString metadata, String name) throws JsonException {
         return GoJson.parse(METADATA, metadata).field(name).string();
+    }
+
+    /** Copies {@code code.tar.gz} to the heap. A peer reads {@link #sources} instead. */
+    public ByteString code() {
+        return load(sources);
+    }
+
+    /** Copies the whole package to the heap. A peer reads {@link #archive} instead. */
+    public ByteString file() {
+        return load(archive);
+    }
+
+    private static ByteString load(Archive.Packed part) {
+        try {
+            return part.load();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public String label() {
@@ -102,7 +135,7 @@ public record ChaincodePackage(PackageId id, String type, ByteString metadata, B
         SortedMap<String, ByteString> files = new TreeMap<>();
         // The sample builder for the type "external" releases the directory "metadata".
         for (String root : type.equals(EXTERNAL) ? List.of("META-INF/", "metadata/") : List.of("META-INF/")) {
-            Archive.below(code, root + DATABASE).forEach((path, content) -> files.put(DATABASE + path, content));
+            Archive.below(sources, root + DATABASE).forEach((path, content) -> files.put(DATABASE + path, content));
         }
         return files;
     }

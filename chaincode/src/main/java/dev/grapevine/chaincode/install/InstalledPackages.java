@@ -13,6 +13,11 @@ public interface InstalledPackages {
     /** The file of a package; empty if it is not installed. */
     Optional<ByteString> file(PackageId id);
 
+    /** As {@link #file}, but the bytes need not be on the heap. */
+    default Optional<Archive.Packed> archive(PackageId id) {
+        return file(id).map(Archive.Packed::of);
+    }
+
     /** Keeps a package; returns once it is durable. */
     void add(ChaincodePackage installed);
 }

@@ -15,8 +15,14 @@ import java.util.concurrent.TimeoutException;
 public record Installer(InstalledPackages packages, PackageBuilder builder, Duration timeout) {
     /** Fails with an {@link EndorsementException}. An installed package can be installed again only to repeat a failed build. */
     public CompletableFuture<Void> install(ChaincodePackage source) {
+        return install(source, () -> {});
+    }
+
+    /** @param done is run when the package's bytes are no longer needed, which may be after the timeout */
+    public CompletableFuture<Void> install(ChaincodePackage source, Runnable done) {
         PackageId id = source.id();
         if (packages.ids().contains(id) && !builder.hasFailed(id)) {
+            done.run();
             return CompletableFuture.failedFuture(
                     new EndorsementException("chaincode already successfully installed (package ID '" + id + "')"));
         }
@@ -25,6 +31,7 @@ public record Installer(InstalledPackages packages, PackageBuilder builder, Dura
                     throw new EndorsementException("could not build chaincode: " + EndorsementException.text(failure));
                 })
                 .thenRun(() -> store(source))
+                .whenComplete((stored, failure) -> done.run())
                 .copy()
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(

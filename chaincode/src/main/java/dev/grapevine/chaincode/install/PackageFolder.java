@@ -1,10 +1,12 @@
 package dev.grapevine.chaincode.install;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.DurableFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +65,17 @@ public final class PackageFolder implements InstalledPackages {
             return Optional.empty();
         }
         try {
-            return Optional.of(ByteString.copyFrom(Files.readAllBytes(file)));
+            return Optional.of(UnsafeByteOperations.unsafeWrap(Files.readAllBytes(file)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the chaincode package " + file, e);
+        }
+    }
+
+    @Override
+    public Optional<Archive.Packed> archive(PackageId id) {
+        Path file = files.get(id.text());
+        try {
+            return file == null ? Optional.empty() : Optional.of(Archive.Packed.of(file, 0, Files.size(file)));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the chaincode package " + file, e);
         }
@@ -74,10 +86,10 @@ public final class PackageFolder implements InstalledPackages {
         String id = installed.id().text();
         int middle = id.lastIndexOf(':');
         Path file = folder.resolve(id.substring(0, middle) + "." + id.substring(middle + 1) + ".tar.gz");
-        try {
+        try (InputStream content = installed.archive().bytes().open()) {
             // Only the owner can read the file, since a package may hold the key with which the peer calls its
             // chaincode.
-            new DurableFile(file).replace(installed.file().toByteArray());
+            new DurableFile(file).replaceWith(content);
         } catch (IOException e) {
             throw new EndorsementException("could not save the chaincode package in " + folder + ": " + e.getMessage());
         }

@@ -1,7 +1,7 @@
 package dev.grapevine.chaincode.launch;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.proto.Meters;
@@ -29,8 +29,8 @@ public record LaunchContext(
     /** Reads an installed package from the disk. */
     ChaincodePackage read(PackageId id) {
         try {
-            ByteString file =
-                    packages.file(id).orElseThrow(() -> new IOException("the package " + id + " is not installed"));
+            Archive.Packed file =
+                    packages.archive(id).orElseThrow(() -> new IOException("the package " + id + " is not installed"));
             return ChaincodePackage.installed(id, file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.chaincode.install.Installer;
+import dev.grapevine.chaincode.proposal.SpooledPackage;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
@@ -19,11 +20,13 @@ import org.jspecify.annotations.Nullable;
  * @param peer the peer that is called
  * @param channel the configuration of the channel in which it is called; null for the peer as a whole
  * @param simulator what it reads and writes there
+ * @param spooled the package of an installation that is too large for the heap
  */
 record LifecycleCall(
         Peer peer,
         @Nullable ChannelConfig channel,
-        @Nullable Simulator simulator) {
+        @Nullable Simulator simulator,
+        Optional<SpooledPackage> spooled) {
     /**
      * What all calls have in common.
      *

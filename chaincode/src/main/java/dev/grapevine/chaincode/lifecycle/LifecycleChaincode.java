@@ -58,7 +58,7 @@ public final class LifecycleChaincode {
                     new Function<>(
                             true,
                             InstallChaincodeArgs.getDefaultInstance(),
-                            (call, arguments) -> packages(call).install(arguments))),
+                            (call, arguments) -> packages(call).install(arguments, call.spooled()))),
             local(
                     "QueryInstalledChaincodes",
                     QueryInstalledChaincodesArgs.getDefaultInstance(),
@@ -157,7 +157,7 @@ public final class LifecycleChaincode {
         }
         try {
             return Objects.requireNonNull(FUNCTIONS.get(name))
-                    .run(new LifecycleCall(peer, channel, simulator), arguments.get(1))
+                    .run(new LifecycleCall(peer, channel, simulator, proposal.spooled()), arguments.get(1))
                     .thenApply(result -> Response.newBuilder()
                             .setStatus(OK)
                             .setPayload(result.toByteString())

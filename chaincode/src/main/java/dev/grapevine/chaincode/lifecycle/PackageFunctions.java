@@ -3,11 +3,15 @@ package dev.grapevine.chaincode.lifecycle;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.Installer;
+import dev.grapevine.chaincode.proposal.SpooledPackage;
+import dev.grapevine.comm.grpc.request.SpooledFile;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.lifecycle.GetInstalledChaincodePackageArgs;
@@ -20,10 +24,16 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryInstalledChaincodesResu
 
 /** Installs packages and answers queries for installed packages. */
 record PackageFunctions(Installer installer, ChannelDefinitions definitions) {
-    CompletableFuture<InstallChaincodeResult> install(InstallChaincodeArgs arguments) {
-        ChaincodePackage source = ChaincodePackage.read(arguments.getChaincodeInstallPackage());
+    /** A response is copied several times on its way to the client. */
+    private static final int SHARE_OF_HEAP = 6;
+
+    CompletableFuture<InstallChaincodeResult> install(
+            InstallChaincodeArgs arguments, Optional<SpooledPackage> spooled) {
+        ChaincodePackage source = ChaincodePackage.read(spooled.map(SpooledPackage::archive)
+                .orElseGet(() -> Archive.Packed.of(arguments.getChaincodeInstallPackage())));
+        Optional<SpooledFile> held = spooled.map(SpooledPackage::request).filter(SpooledFile::hold);
         return installer
-                .install(source)
+                .install(source, () -> held.ifPresent(SpooledFile::release))
                 .thenApply(done -> InstallChaincodeResult.newBuilder()
                         .setPackageId(source.id().text())
                         .setLabel(source.label())
@@ -31,11 +41,19 @@ record PackageFunctions(Installer installer, ChannelDefinitions definitions) {
     }
 
     GetInstalledChaincodePackageResult get(GetInstalledChaincodePackageArgs arguments) {
+        PackageId id = new PackageId(arguments.getPackageId());
+        long size = installer.packages().archive(id).map(Archive.Packed::size).orElse(0L);
+        long largest = Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP;
+        if (size > largest) {
+            throw new EndorsementException(
+                    "the package has " + size + " bytes, and this peer sends packages of at most " + largest
+                            + " bytes, a sixth of its heap; copy the file from lifecycle/chaincodes");
+        }
         ByteString file = installer
                 .packages()
-                .file(new PackageId(arguments.getPackageId()))
-                .orElseThrow(() -> new EndorsementException("could not load cc install package: chaincode install"
-                        + " package '" + arguments.getPackageId() + "' not found"));
+                .file(id)
+                .orElseThrow(() -> new EndorsementException(
+                        "could not load cc install package: chaincode install" + " package '" + id + "' not found"));
         return GetInstalledChaincodePackageResult.newBuilder()
                 .setChaincodeInstallPackage(file)
                 .build();

@@ -8,6 +8,7 @@ import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.HeaderType;
@@ -32,6 +33,7 @@ import org.hyperledger.fabric.protos.peer.SignedProposal;
  * @param headers both parts of the header as they came, and as they will head the transaction
  * @param payload as it will be in the transaction: without transient data
  * @param hasTransientData whether there is transient data, which only trusted peers may see
+ * @param spooled the package of a large installation, which is then missing from all other components
  */
 public record UnpackedProposal(
         SignedProposal signed,
@@ -43,8 +45,34 @@ public record UnpackedProposal(
         SignatureHeader signature,
         Header headers,
         ByteString payload,
-        boolean hasTransientData) {
+        boolean hasTransientData,
+        Optional<SpooledPackage> spooled) {
     private static final String PREFIX = "error validating proposal: ";
+
+    public UnpackedProposal(
+            SignedProposal signed,
+            String channel,
+            String transactionId,
+            String chaincode,
+            ChaincodeInput input,
+            ChannelHeader header,
+            SignatureHeader signature,
+            Header headers,
+            ByteString payload,
+            boolean hasTransientData) {
+        this(
+                signed,
+                channel,
+                transactionId,
+                chaincode,
+                input,
+                header,
+                signature,
+                headers,
+                payload,
+                hasTransientData,
+                Optional.empty());
+    }
 
     /**
      * Unpacks a proposal.
@@ -52,6 +80,10 @@ public record UnpackedProposal(
      * @throws ProposalException if the proposal is malformed, with Fabric's text
      */
     public static UnpackedProposal unpack(SignedProposal signed) {
+        return unpack(signed, Optional.empty());
+    }
+
+    static UnpackedProposal unpack(SignedProposal signed, Optional<SpooledPackage> spooled) {
         Proposal proposal = parse("Proposal", signed.getProposalBytes(), Proposal.getDefaultInstance());
         Header header = parse("Header", proposal.getHeader(), Header.getDefaultInstance());
         ChannelHeader channel = parse("ChannelHeader", header.getChannelHeader(), ChannelHeader.getDefaultInstance());
@@ -80,7 +112,8 @@ public record UnpackedProposal(
                         .setInput(payload.getInput())
                         .build()
                         .toByteString(),
-                payload.getTransientMapCount() > 0);
+                payload.getTransientMapCount() > 0,
+                spooled);
     }
 
     private static ChaincodeInput input(ChaincodeProposalPayload payload) {
@@ -152,7 +185,8 @@ public record UnpackedProposal(
 
     /** What the creator has signed. */
     public SignedData creator() {
-        return new SignedData(signature.getCreator(), signed.getProposalBytes(), signed.getSignature());
+        ByteString data = spooled.isPresent() ? spooled.get().proposalDigest() : signed.getProposalBytes();
+        return new SignedData(signature.getCreator(), data, signed.getSignature(), spooled.isPresent());
     }
 
     /** Without arguments, which may be private. */

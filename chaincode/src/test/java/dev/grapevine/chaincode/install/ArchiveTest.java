@@ -32,7 +32,7 @@ class ArchiveTest {
 
         assertThat(Archive.find(archive, "connection.json")).isPresent();
         assertThatIOException()
-                .isThrownBy(() -> Archive.ofPackage(archive, Set.of()))
+                .isThrownBy(() -> Archive.ofPackage(Archive.Packed.of(archive), Set.of()))
                 .withMessageContaining("10000 entries");
     }
 

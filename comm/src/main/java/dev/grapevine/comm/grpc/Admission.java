@@ -1,8 +1,12 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.comm.grpc.request.RequestSizes;
+import dev.grapevine.comm.grpc.request.RequestSpool;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Rejection;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -15,9 +19,13 @@ import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
 import java.net.SocketAddress;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -34,6 +42,7 @@ public final class Admission {
     private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
     private volatile @Nullable Channel held;
     private boolean holds;
+    private RequestSizes sizes;
 
     /** Tells a connection from others by its two addresses, as gRPC does not say which channel is whose. */
     private record Ends(SocketAddress remote, SocketAddress local) {}
@@ -44,6 +53,31 @@ public final class Admission {
     public Admission(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
         this.limits = limits;
         this.connections = new InboundConnections(limits, refused);
+        this.sizes = new RequestSizes(limits.bytes(), Integer.MAX_VALUE, null);
+    }
+
+    /**
+     * Lets one unary method take requests that are too large for the heap. Call it before {@link #guard}.
+     *
+     * @param directory for the requests that are arriving; what an earlier process has left there is deleted
+     * @param threads may wait for the disk
+     * @see RequestSpool#current
+     */
+    public void spool(MethodDescriptor<?, ?> method, Path directory, Executor threads) throws IOException {
+        PrivateFiles.deleteTree(directory);
+        sizes = new RequestSizes(
+                sizes.memory(),
+                sizes.message(),
+                new RequestSpool(
+                        method.getFullMethodName(),
+                        directory,
+                        threads,
+                        (call, headers) -> Optional.ofNullable(InboundCall.of(call, headers))));
+    }
+
+    /** Sets {@code peer.maxRecvMsgSize}, which gRPC cannot enforce on a request that it never sees. */
+    void limitMessages(int bytes) {
+        sizes = new RequestSizes(sizes.memory(), bytes, sizes.spool());
     }
 
     /** Has the next guarded server bind its port without accepting connections; callers wait until {@link #open}. */
@@ -78,6 +112,10 @@ public final class Admission {
                 .addTransportFilter(new Greeting())
                 .intercept(new ServiceLimit(Integer.MAX_VALUE))
                 .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS);
+        RequestSpool spool = sizes.spool();
+        if (spool != null) {
+            builder.intercept(spool);
+        }
     }
 
     /** Hosts whose handshakes the bundled BoringSSL has failed at. */
@@ -190,7 +228,8 @@ public final class Admission {
                     connections,
                     arrival.connection(),
                     limits.introduction(),
-                    arrival.channel().pipeline().get(Http2ConnectionHandler.class));
+                    sizes,
+                    arrival.channel().pipeline().context(Http2ConnectionHandler.class));
             return transport.toBuilder()
                     .set(InboundCall.OF_TRANSPORT, arrival.connection())
                     .build();

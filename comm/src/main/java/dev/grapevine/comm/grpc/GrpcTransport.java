@@ -100,6 +100,7 @@ public final class GrpcTransport implements Transport {
                 .permitKeepAliveWithoutCalls(true)
                 .handshakeTimeout(settings.connectionTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
+        admission.limitMessages(settings.maxMessageBytes());
         admission.guard(builder, threads.server());
         builder.directExecutor().callExecutor(calls);
         if (tls != null && clientTrust != null) {

@@ -1,22 +1,24 @@
 package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.Transport;
+import dev.grapevine.comm.grpc.request.ArrivingCall;
+import dev.grapevine.comm.grpc.request.CallStream;
+import dev.grapevine.comm.grpc.request.SpooledFile;
 import dev.grapevine.proto.Rejection;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A call from its first frame to its last: the bytes that it has brought, and whether it is being served. Until it is served, its
  * connection is charged for the bytes. Safe from any thread.
  */
-final class InboundCall {
-    /** The cost of a call that has brought nothing but headers, which may have 8 KiB. */
-    static final int COST = 8 << 10;
-
+final class InboundCall implements ArrivingCall {
     /** The header by which a call's handler learns its HTTP/2 stream, of which gRPC tells it nothing. */
     static final AsciiString STREAM = AsciiString.of("grapevine-stream");
 
@@ -29,7 +31,7 @@ final class InboundCall {
     private final InboundConnections connections;
     private final InboundConnection connection;
     private final boolean introduction;
-    private final Runnable reset;
+    private final Consumer<Status> reset;
     private long held = COST;
     private boolean served;
     private boolean wasServed;
@@ -42,12 +44,17 @@ final class InboundCall {
     private volatile boolean trusted;
     private volatile boolean cancelled;
     private volatile boolean refused;
+    private volatile @Nullable SpooledFile spooled;
 
     /**
      * @param introduction whether nothing is due of it but who the peer is
      * @param reset ends the call at once, and tells both sides
      */
-    InboundCall(InboundConnections connections, InboundConnection connection, boolean introduction, Runnable reset) {
+    InboundCall(
+            InboundConnections connections,
+            InboundConnection connection,
+            boolean introduction,
+            Consumer<Status> reset) {
         this.connections = connections;
         this.connection = connection;
         this.introduction = introduction;
@@ -69,6 +76,30 @@ final class InboundCall {
             connections.note(connection, bytes, 0);
         }
         return !introduction || held - COST <= longestIntroduction;
+    }
+
+    @Override
+    public synchronized void unload(long bytes, boolean progress) {
+        if (!over) {
+            held -= bytes;
+            connections.note(connection, -bytes, 0);
+            waitingSince = progress ? System.nanoTime() : waitingSince;
+        }
+    }
+
+    @Override
+    public void spooled(SpooledFile file) {
+        spooled = file;
+    }
+
+    @Override
+    public @Nullable SpooledFile spooled() {
+        return spooled;
+    }
+
+    /** Whether its connection is charged for it. */
+    synchronized boolean holdsBytes() {
+        return held > 0;
     }
 
     /** Marks the request as complete, with somebody at work on it. */
@@ -135,15 +166,22 @@ final class InboundCall {
         connections.unread().remove(this);
     }
 
-    String host() {
+    @Override
+    public String host() {
         return connection.host();
     }
 
-    void reset() {
-        reset.run();
+    void reset(Rejection why) {
+        reset.accept(CallStream.statusOf(why));
     }
 
-    void refuse(Rejection why) {
+    @Override
+    public boolean isRefused() {
+        return refused;
+    }
+
+    @Override
+    public void refuse(Rejection why) {
         refused = true;
         connections.refuse(connection, this, why);
     }

@@ -1,8 +1,10 @@
 package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.FairShare;
+import dev.grapevine.proto.Rejection;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
 
 /** A connection that a client has made to this node. Its counts belong to {@link InboundConnections}. */
 final class InboundConnection {
@@ -24,6 +26,7 @@ final class InboundConnection {
     private final String address;
     private final String host;
     private final Runnable cut;
+    private volatile BiConsumer<Rejection, Runnable> endCalls = (why, then) -> then.run();
 
     /**
      * @param address the other side's, with its port
@@ -81,6 +84,16 @@ final class InboundConnection {
     /** Whether a call has waited for the client longer than so many nanoseconds. */
     boolean isOverdue(long patience) {
         return requests.values().stream().anyMatch(request -> request.waited() > patience);
+    }
+
+    /** Sets how {@link #endCalls} works, once the connection can have calls. */
+    void endCallsBy(BiConsumer<Rejection, Runnable> action) {
+        endCalls = action;
+    }
+
+    /** Ends the calls for which the connection is charged, with a status that says why, and then runs a task. If the client does not read, the connection is cut instead. */
+    void endCalls(Rejection why, Runnable then) {
+        endCalls.accept(why, then);
     }
 
     void cut() {

@@ -1,6 +1,7 @@
 package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.FairShare;
+import dev.grapevine.comm.grpc.request.RequestSizes;
 import dev.grapevine.proto.Rejection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * The connections of a server, and the resources that they take before they are authenticated. No connection is turned away; when a
- * resource is full, the connection that takes most of it is cut off, as {@link FairShare} decides. Safe from any thread.
+ * resource is full, the connection that takes most of it loses its calls or is cut off, as {@link FairShare} decides. Safe from any thread.
  */
 final class InboundConnections {
     /** How many times longer than for a request we wait for a client to read the next message: it may be at work on the last one. */
@@ -43,7 +44,7 @@ final class InboundConnections {
 
     void enter(InboundConnection connection) {
         synchronized (this) {
-            all.add(connection);
+            held += all.add(connection) ? connection.held : 0;
         }
         keepLimits();
     }
@@ -63,9 +64,25 @@ final class InboundConnections {
         }
     }
 
+    /** Closes the connection of a client that may be honest, after its incomplete calls have been told why. */
+    private void dismiss(InboundConnection connection, Rejection why) {
+        if (leave(connection)) {
+            connection.endCalls(why, connection::cut);
+            refused.accept(connection.address(), why);
+        }
+    }
+
+    /** Ends the incomplete calls of a connection. It stays open, because closing it while the client sends could lose the status. */
+    private void shed(InboundConnection connection, Rejection why) {
+        if (leave(connection)) {
+            connection.endCalls(why, () -> enter(connection));
+            refused.accept(connection.address(), why);
+        }
+    }
+
     /** Ends one call because its client misbehaves. */
     void refuse(InboundConnection connection, InboundCall request, Rejection why) {
-        request.reset();
+        request.reset(why);
         refused.accept(connection.address(), why);
     }
 
@@ -79,7 +96,7 @@ final class InboundConnections {
         // Without our lock: a request that brings something takes it after its own.
         present.stream()
                 .filter(connection -> connection.isOverdue(patience))
-                .forEach(connection -> refuse(
+                .forEach(connection -> dismiss(
                         connection,
                         new Rejection(
                                 "request-timeout", "a call neither sent its request nor read its response in time")));
@@ -99,7 +116,12 @@ final class InboundConnections {
 
     private void keepLimits() {
         for (Optional<Excess> next = excess(); next.isPresent(); next = excess()) {
-            refuse(next.get().connection(), next.get().why());
+            Excess excess = next.get();
+            if (excess.why().reason().equals(RequestSizes.REASON)) {
+                shed(excess.connection(), excess.why());
+            } else {
+                dismiss(excess.connection(), excess.why());
+            }
         }
     }
 
@@ -108,9 +130,9 @@ final class InboundConnections {
             return greediest(
                     InboundConnection::held,
                     new Rejection(
-                            "too-much-unfinished",
-                            "it was the largest consumer of the " + limits.bytes()
-                                    + " bytes allowed for incomplete requests"));
+                            RequestSizes.REASON,
+                            "the connection was the largest consumer of the " + limits.bytes()
+                                    + " bytes allowed for incomplete requests (peer.limits.incompleteRequestBytes); try again"));
         }
         return all.size() > limits.connections()
                         && all.stream()

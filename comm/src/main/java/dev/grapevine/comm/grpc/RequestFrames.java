@@ -1,27 +1,32 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.comm.grpc.request.ArrivingCall;
+import dev.grapevine.comm.grpc.request.CallStream;
+import dev.grapevine.comm.grpc.request.RequestBody;
+import dev.grapevine.comm.grpc.request.RequestSizes;
 import dev.grapevine.proto.Rejection;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListener;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Sees each HTTP/2 frame of a connection before gRPC does, which collects a whole message before it tells anybody. On the connection's
  * thread.
  */
 final class RequestFrames extends Http2FrameListenerDecorator {
-    /** The cost of a frame beside its bytes, so that many small ones are no cheaper than they are. */
-    private static final int FRAME = 256;
-
     /** Streams that an unauthenticated client may have reset within the window before a service has seen their requests. */
     private static final int RESETS = 1000;
 
@@ -31,6 +36,9 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     private final InboundConnections connections;
     private final InboundConnection connection;
     private final int introduction;
+    private final RequestSizes sizes;
+    private final Http2FrameListener grpc;
+    private final Map<Integer, RequestBody> bodies = new HashMap<>();
     private final Http2LocalFlowController window;
     private long resetsSince = System.nanoTime();
     private int resets;
@@ -39,8 +47,11 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             InboundConnections connections,
             InboundConnection connection,
             int introduction,
+            RequestSizes sizes,
             Http2ConnectionHandler http2) {
         super(http2.decoder().frameListener());
+        this.grpc = http2.decoder().frameListener();
+        this.sizes = sizes;
         this.http2 = http2;
         this.window = http2.decoder().flowController();
         this.connections = connections;
@@ -58,8 +69,11 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             InboundConnections connections,
             InboundConnection connection,
             int introduction,
-            Http2ConnectionHandler http2) {
-        RequestFrames frames = new RequestFrames(connections, connection, introduction, http2);
+            RequestSizes sizes,
+            ChannelHandlerContext context) {
+        Http2ConnectionHandler http2 = (Http2ConnectionHandler) context.handler();
+        RequestFrames frames = new RequestFrames(connections, connection, introduction, sizes, http2);
+        connection.endCallsBy((why, then) -> context.executor().execute(() -> frames.endCalls(context, why, then)));
         http2.decoder().frameListener(frames);
         http2.connection().addListener(new Http2ConnectionAdapter() {
             @Override
@@ -69,7 +83,33 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         });
     }
 
+    private void endCalls(ChannelHandlerContext context, Rejection why, Runnable then) {
+        List<Integer> charged = connection.requests.entrySet().stream()
+                .filter(entry -> entry.getValue().holdsBytes())
+                .map(Map.Entry::getKey)
+                .toList();
+        charged.forEach(id -> refuse(new CallStream(context, http2, grpc, id), CallStream.statusOf(why)));
+        if (charged.stream().anyMatch(connection.requests::containsKey)) {
+            connection.cut();
+        } else if (context.channel().isOpen()) {
+            then.run();
+        }
+    }
+
+    /** The stream stays open until its reset is written, which a client can delay by not reading. Its file does not wait for that. */
+    private void refuse(CallStream stream, Status status) {
+        stream.end(status);
+        RequestBody body = bodies.get(stream.id());
+        if (body != null) {
+            body.close();
+        }
+    }
+
     private void end(Http2Stream stream) {
+        RequestBody body = bodies.remove(stream.id());
+        if (body != null) {
+            body.close();
+        }
         InboundCall request = connection.requests.remove(stream.id());
         if (request == null) {
             return;
@@ -109,14 +149,20 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             int padding,
             boolean endOfStream)
             throws Http2Exception {
-        boolean gossip = String.valueOf(headers.path()).startsWith("/" + GossipMethods.SERVICE);
-        connection.requests.computeIfAbsent(
-                streamId,
-                begins -> new InboundCall(
-                        connections,
-                        connection,
-                        gossip,
-                        () -> context.executor().execute(() -> reset(context, streamId))));
+        if (!connection.requests.containsKey(streamId)) {
+            String path = String.valueOf(headers.path());
+            boolean gossip = path.startsWith("/" + GossipMethods.SERVICE);
+            CallStream stream = new CallStream(context, http2, grpc, streamId);
+            InboundCall request = new InboundCall(
+                    connections,
+                    connection,
+                    gossip,
+                    status -> context.executor().execute(() -> refuse(stream, status)));
+            connection.requests.put(streamId, request);
+            if (!gossip) {
+                bodies.put(streamId, new RequestBody(stream, request, sizes, path));
+            }
+        }
         headers.setLong(InboundCall.STREAM, streamId);
         super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
     }
@@ -134,30 +180,24 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         if (request == null || request.isTrusted()) {
             return super.onDataRead(context, streamId, data, padding, endOfStream);
         }
-        if (!request.bring(data.readableBytes() + FRAME, (long) introduction + window.initialWindowSize())) {
+        if (!request.bring(
+                data.readableBytes() + ArrivingCall.FRAME, (long) introduction + window.initialWindowSize())) {
             connections.refuse(
                     connection,
                     new Rejection("too-much-before-handshake", "a message of more than " + introduction + " bytes"));
             return data.readableBytes() + padding;
         }
         ByteBuf copy = Unpooled.copiedBuffer(data);
+        RequestBody body = bodies.get(streamId);
+        if (body != null) {
+            body.read(copy, endOfStream);
+            return padding;
+        }
         try {
             return super.onDataRead(context, streamId, copy, padding, endOfStream);
         } finally {
             copy.release();
         }
-    }
-
-    /** The client learns that it is RESOURCE_EXHAUSTED, the service that its call is cancelled. */
-    @SuppressWarnings("FutureReturnValueIgnored") // a stream that is gone needs no reset
-    private void reset(ChannelHandlerContext context, int streamId) {
-        try {
-            super.onRstStreamRead(context, streamId, Http2Error.ENHANCE_YOUR_CALM.code());
-        } catch (Http2Exception e) {
-            http2.onError(context, false, e);
-        }
-        http2.resetStream(context, streamId, Http2Error.ENHANCE_YOUR_CALM.code(), context.newPromise());
-        context.flush(); // nothing else may happen on this connection, and until then the answer keeps its memory
     }
 
     @Override

@@ -2,10 +2,17 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +57,7 @@ class AdmissionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {GuardedServer.UNARY, GuardedServer.STREAM})
-    void cutsOffWhoHoldsMostOfTheBudgetForUnfinishedRequests(String path) throws Exception {
+    void endsTheCallsOfWhoHoldsMostOfTheBudgetForUnfinishedRequests(String path) throws Exception {
         GuardedServer server = server(USUAL);
         RawHttp2 modest = stranger(server);
         modest.open(path);
@@ -58,13 +65,48 @@ class AdmissionTest {
 
         RawHttp2 greedy = stranger(server);
         greedy.open(path);
-        long taken = greedy.flood(95 * KIB * KIB);
+        greedy.flood(220 * KIB);
 
-        assertThat(taken).isLessThan(2048L * KIB);
+        assertThat(greedy.awaitEnd()).isTrue();
         assertThat(refusal(server)).isEqualTo("too-much-unfinished");
         assertThat(server.refusals).isEmpty();
         assertThat(server.ask("hello")).isEqualTo("hello");
         assertThat(modest.isEnded()).isFalse();
+
+        greedy.open(GuardedServer.UNARY);
+        greedy.send("on the same connection", true);
+        assertThat(server.answered.take()).isEqualTo("hello");
+        assertThat(server.answered.take()).isEqualTo("on the same connection");
+    }
+
+    @Test
+    void tellsAClientWhichLimitItsRequestExceeds() throws Exception {
+        assertThat(server(USUAL).ask("x".repeat(3 * KIB * KIB)))
+                .contains("RESOURCE_EXHAUSTED", "has 3145728 bytes", "peer.limits.incompleteRequestBytes");
+    }
+
+    @Test
+    void tellsAClientThatItsCallWasEvicted() throws Exception {
+        GuardedServer server = server(USUAL);
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .build();
+        opened.add(channel::shutdownNow);
+        CompletableFuture<Status> ended = new CompletableFuture<>();
+        for (int i = 0; i < 40; i++) {
+            channel.newCall(GuardedServer.method(GuardedServer.STREAM), CallOptions.DEFAULT)
+                    .start(
+                            new ClientCall.Listener<>() {
+                                @Override
+                                public void onClose(Status status, Metadata trailers) {
+                                    ended.complete(status);
+                                }
+                            },
+                            new Metadata());
+        }
+
+        assertThat(ended.get().toString())
+                .contains("RESOURCE_EXHAUSTED", "largest consumer", "peer.limits.incompleteRequestBytes");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.request.RequestSpool;
+import dev.grapevine.comm.grpc.request.SpooledFile;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -15,14 +17,18 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server behind an {@link Admission}, with a service that serves one request at a time and repeats it, and gossip that takes one message and
@@ -31,6 +37,8 @@ import java.util.concurrent.TimeUnit;
 final class GuardedServer implements AutoCloseable {
     static final String UNARY = "/test.Echo/Unary";
     static final String STREAM = "/test.Echo/Stream";
+
+    static final int LARGEST = 6 << 20;
 
     /** A request that is served until the test ends it. */
     static final String WAIT = "wait";
@@ -58,6 +66,11 @@ final class GuardedServer implements AutoCloseable {
 
     /** @param services runs the services' part of calls */
     GuardedServer(AdmissionLimits limits, Executor services) throws IOException {
+        this(limits, services, null);
+    }
+
+    /** @param spool for large requests of {@link #UNARY}, which may have {@link #LARGEST} bytes; null for none */
+    GuardedServer(AdmissionLimits limits, Executor services, @Nullable Path spool) throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .bossEventLoopGroup(threads.group())
@@ -78,11 +91,16 @@ final class GuardedServer implements AutoCloseable {
                                 .addMethod(method(STREAM), this::serve)
                                 .build(),
                         Admission.limit(1)));
-        new Admission(limits, (from, why) -> refusals.add(why.reason())).guard(builder, threads.server());
+        Admission admission = new Admission(limits, (from, why) -> refusals.add(why.reason()));
+        if (spool != null) {
+            admission.limitMessages(LARGEST);
+            admission.spool(method(UNARY), spool, services);
+        }
+        admission.guard(builder, threads.server());
         server = builder.build().start();
     }
 
-    private static MethodDescriptor<ByteString, ByteString> method(String path) {
+    static MethodDescriptor<ByteString, ByteString> method(String path) {
         return MethodDescriptor.<ByteString, ByteString>newBuilder(FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
                 .setType(
                         path.equals(UNARY)
@@ -108,6 +126,7 @@ final class GuardedServer implements AutoCloseable {
 
             @Override
             public void onHalfClose() {
+                request = RequestSpool.current().map(GuardedServer::read).orElse(request);
                 answer();
             }
 
@@ -125,6 +144,14 @@ final class GuardedServer implements AutoCloseable {
         };
     }
 
+    private static ByteString read(SpooledFile file) {
+        try {
+            return ByteString.copyFrom(Files.readAllBytes(file.path()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     int port() {
         return server.getPort();
     }
@@ -133,6 +160,7 @@ final class GuardedServer implements AutoCloseable {
     String ask(String request) {
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", port())
                 .usePlaintext()
+                .maxInboundMessageSize(LARGEST)
                 .build();
         try {
             return ClientCalls.blockingUnaryCall(

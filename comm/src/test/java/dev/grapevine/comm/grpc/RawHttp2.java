@@ -74,6 +74,12 @@ final class RawHttp2 implements AutoCloseable {
         out.flush();
     }
 
+    /** Sends bytes as they are, in one frame. */
+    void sendRaw(byte[] bytes, boolean last) throws IOException {
+        frame(DATA, last ? END_STREAM : 0, stream, bytes);
+        out.flush();
+    }
+
     void reset() throws IOException {
         frame(RST_STREAM, 0, stream, new byte[4]);
         out.flush();

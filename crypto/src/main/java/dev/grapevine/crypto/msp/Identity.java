@@ -134,6 +134,11 @@ public final class Identity {
         return msp.knownSignatures().contains(signerDigest, signature, message) || verifier.verify(signature, message);
     }
 
+    /** As {@link #verify}, for a message of which only the SHA-256 digest is at hand. Only an ECDSA key can have such a signature. */
+    public boolean verifyDigest(ByteString signature, ByteString digest) {
+        return verifier.verifyDigest(signature, digest);
+    }
+
     /** Adds a signature to a batch, and returns the verdict that {@link #verify(ByteString, ByteString)} gives. */
     public BooleanSupplier verifyIn(SignatureBatch batch, ByteString signature, ByteString message) {
         return msp.knownSignatures().contains(signerDigest, signature, message)

@@ -28,6 +28,15 @@ record EcdsaVerifier(Verification verification, PublicKey key, BigInteger order,
         return begin(new SignatureBatch(), der, payload).getAsBoolean();
     }
 
+    @Override
+    public boolean verifyDigest(ByteString der, ByteString digest) {
+        return verification.takesDigest()
+                && EcdsaSignature.parse(der)
+                        .filter(signature ->
+                                signature.isLowS(order) && verification.isGood(key, signature.toDer(der), digest))
+                        .isPresent();
+    }
+
     BooleanSupplier begin(SignatureBatch batch, ByteString der, ByteString payload) {
         EcdsaSignature signature = EcdsaSignature.parse(der).orElse(null);
         if (signature == null || !signature.isLowS(order)) {

@@ -3,12 +3,17 @@ package dev.grapevine.node.server;
 import com.google.protobuf.Message;
 import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.proto.BoundedParser;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -20,8 +25,8 @@ import org.hyperledger.fabric.protos.gateway.SubmitRequest;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 
 /**
- * Reads the requests of a service as what they are: bytes of somebody who has proven nothing yet. What is too large for its type,
- * or does not parse, is taken for an empty request, which every service refuses; an exception would only fill the log.
+ * Reads the requests of a service as what they are: bytes of somebody who has proven nothing yet. A unary request that is too large for its type gets a status
+ * that says so. Any other that is too large or does not parse is taken for an empty request, which every service refuses; an exception would only fill the log.
  */
 public final class BoundedRequests {
     /** Of any request but those that carry the arguments of a chaincode, or a whole configuration block. */
@@ -48,10 +53,40 @@ public final class BoundedRequests {
         if (!(descriptor.getRequestMarshaller() instanceof PrototypeMarshaller<Q> usual)) {
             throw new IllegalArgumentException(descriptor.getFullMethodName() + " takes no protobuf messages");
         }
+        Bounded<Q> bounded = Bounded.of(usual);
+        ServerCallHandler<Q, A> service = method.getServerCallHandler();
         return ServerMethodDefinition.create(
-                descriptor.toBuilder(new Bounded<>(usual), descriptor.getResponseMarshaller())
+                descriptor.toBuilder(bounded, descriptor.getResponseMarshaller())
                         .build(),
-                method.getServerCallHandler());
+                descriptor.getType().clientSendsOneMessage()
+                        ? (call, headers) -> refusing(bounded.tooLarge(), call, service.startCall(call, headers))
+                        : service);
+    }
+
+    private static <Q> ServerCall.Listener<Q> refusing(
+            Q tooLarge, ServerCall<Q, ?> call, ServerCall.Listener<Q> service) {
+        return new SimpleForwardingServerCallListener<>(service) {
+            private boolean refused;
+
+            @Override
+            @SuppressWarnings("ReferenceEquality") // it equals every empty request
+            public void onMessage(Q request) {
+                refused = request == tooLarge;
+                super.onMessage(request);
+            }
+
+            @Override
+            public void onHalfClose() {
+                if (refused) {
+                    call.close(
+                            Status.RESOURCE_EXHAUSTED.withDescription("the request is too large: the limit of /"
+                                    + call.getMethodDescriptor().getFullMethodName() + " is " + MAX_BYTES + " bytes"),
+                            new Metadata());
+                } else {
+                    super.onHalfClose();
+                }
+            }
+        };
     }
 
     /** @param empty of the kind that it should be */
@@ -60,7 +95,14 @@ public final class BoundedRequests {
         return (M) BoundedParser.parse(FrameMarshaller.read(stream), (Message) empty);
     }
 
-    private record Bounded<Q>(PrototypeMarshaller<Q> usual) implements Marshaller<Q> {
+    /** @param tooLarge an empty request that is told from others by its identity */
+    private record Bounded<Q>(PrototypeMarshaller<Q> usual, Q tooLarge) implements Marshaller<Q> {
+        @SuppressWarnings("unchecked") // a builder makes messages of its kind
+        static <Q> Bounded<Q> of(PrototypeMarshaller<Q> usual) {
+            return new Bounded<>(usual, (Q)
+                    ((Message) usual.getMessagePrototype()).newBuilderForType().build());
+        }
+
         @Override
         public InputStream stream(Q request) {
             return usual.stream(request);
@@ -71,7 +113,7 @@ public final class BoundedRequests {
             Q empty = usual.getMessagePrototype();
             int most = LARGE.contains(empty.getClass()) ? Integer.MAX_VALUE : MAX_BYTES;
             try {
-                return stream.available() > most ? empty : BoundedRequests.parse(stream, empty);
+                return stream.available() > most ? tooLarge : BoundedRequests.parse(stream, empty);
             } catch (IOException e) {
                 return empty;
             }

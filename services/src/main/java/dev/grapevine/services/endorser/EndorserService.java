@@ -5,15 +5,20 @@ import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.proposal.ProposalException;
+import dev.grapevine.chaincode.proposal.SpooledProposal;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.comm.grpc.request.RequestSpool;
+import dev.grapevine.comm.grpc.request.SpooledFile;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,6 +34,9 @@ import org.hyperledger.fabric.protos.peer.SignedProposal;
 public final class EndorserService extends EndorserGrpc.EndorserImplBase {
     /** One chaincode gets four fifths of the calls under way, so that a chaincode that hangs leaves room for the others. */
     private static final int FAIRNESS = 4;
+
+    /** The length of a signature that cannot be verified by a digest. */
+    private static final int ED25519_BYTES = 64;
 
     private final ServedChannels channels;
     private final AccessControl access;
@@ -76,9 +84,10 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
 
     @Override
     public void processProposal(SignedProposal signed, StreamObserver<ProposalResponse> client) {
+        Optional<SpooledFile> spooled = RequestSpool.current();
         UnpackedProposal proposal;
         try {
-            proposal = UnpackedProposal.unpack(signed);
+            proposal = spooled.isPresent() ? installation(spooled.get()) : UnpackedProposal.unpack(signed);
         } catch (ProposalException malformed) {
             settings.metrics().received();
             settings.metrics().invalid();
@@ -88,8 +97,10 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
                     .asRuntimeException());
             return;
         }
+        Optional<SpooledFile> held = spooled.filter(SpooledFile::hold);
         CompletableFuture<ProposalResponse> unused = process(proposal, Purpose.ENDORSEMENT)
                 .whenComplete((response, failure) -> {
+                    held.ifPresent(SpooledFile::release);
                     if (failure == null) {
                         client.onNext(response);
                         client.onCompleted();
@@ -97,6 +108,25 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
                         client.onError(Status.fromThrowable(failure).asRuntimeException());
                     }
                 });
+    }
+
+    /** @throws StatusRuntimeException if the request would have to be on the heap, for which it is too large */
+    private static UnpackedProposal installation(SpooledFile request) {
+        Status tooLarge = request.refusal();
+        UnpackedProposal proposal;
+        try {
+            proposal = SpooledProposal.unpack(request).orElseThrow(tooLarge::asRuntimeException);
+        } catch (IOException e) {
+            throw Status.UNAVAILABLE
+                    .withDescription("the request cannot be read from the peer's disk: " + Printable.reason(e))
+                    .asRuntimeException();
+        }
+        if (proposal.signed().getSignature().size() == ED25519_BYTES) {
+            throw tooLarge.withDescription(tooLarge.getDescription()
+                            + "; a larger package must be signed with an ECDSA key, not Ed25519")
+                    .asRuntimeException();
+        }
+        return proposal;
     }
 
     /** Answers a proposal; fails with a {@link StatusRuntimeException} where Fabric ends the call with an error. */

@@ -9,7 +9,6 @@ import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.PackageFolder;
 import dev.grapevine.chaincode.install.PackageIndexes;
-import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.docker.DockerSettings;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.node.doctor.Finding;
@@ -31,16 +30,12 @@ final class PackageCheck {
     private static final String DOCKER = "vm.endpoint";
 
     private final LaunchSettings launch;
-    private final long largestRequest;
     private final Map<String, String> environment;
     private final List<IndexDefinition> indexes = new ArrayList<>();
     private final List<PackageId> forDocker = new ArrayList<>();
 
     PackageCheck(PeerConfiguration configuration, Map<String, String> environment) {
         this.launch = configuration.services().chaincode().launch();
-        this.largestRequest = AdmissionLimits.ofProcess(
-                        configuration.settings().comm().transport().incompleteRequestBytes())
-                .bytes();
         this.environment = environment;
     }
 
@@ -81,7 +76,7 @@ final class PackageCheck {
         for (PackageId id : folder.ids()) {
             try {
                 ChaincodePackage source =
-                        ChaincodePackage.installed(id, folder.file(id).orElseThrow());
+                        ChaincodePackage.installed(id, folder.archive(id).orElseThrow());
                 Optional<BuilderSurvey.Kept> kept = BuilderSurvey.kept(directory.resolve("externalbuilder/builds"), id);
                 PackageIndexes defined = kept.map(build -> PackageIndexes.of(build.databaseFiles()))
                         .orElseGet(() -> PackageIndexes.of(source));
@@ -90,13 +85,6 @@ final class PackageCheck {
                         .forEach(error -> findings.add(Finding.note(
                                 "package " + id + " has an index that Grapevine skips: " + error, "", "")));
                 launcher(source, kept).ifPresent(findings::add);
-                if (source.file().size() > largestRequest) {
-                    findings.add(Finding.note(
-                            "package " + id + " can run, but a new version of its size could not be installed",
-                            "peer.limits.incompleteRequestBytes",
-                            "Raise peer.limits.incompleteRequestBytes above "
-                                    + source.file().size() + ", and the heap to eight times as much."));
-                }
             } catch (IOException | UncheckedIOException e) {
                 findings.add(Finding.wrong("package " + id + " cannot be used: " + Printable.reason(e), "", ""));
             }

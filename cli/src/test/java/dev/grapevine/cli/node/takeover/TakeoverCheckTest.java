@@ -17,11 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,25 +139,6 @@ class TakeoverCheckTest {
         }
 
         assertThat(obstacles()).singleElement().asString().contains("whose bin/run is not available");
-    }
-
-    @Test
-    void mentionsPackagesThatAreTooLargeToInstallAgain() throws Exception {
-        variables.put("CORE_PEER_LIMITS_INCOMPLETEREQUESTBYTES", "4MB");
-        byte[] noise = new byte[4 << 20];
-        new Random(1).nextBytes(noise);
-        install(
-                "ccaas",
-                Map.of(
-                        "connection.json",
-                        "{\"address\": \"a:1\"}",
-                        "noise",
-                        Base64.getEncoder().encodeToString(noise)));
-
-        assertThat(new TakeoverCheck(GoPeerSettings.read(coreYaml, variables), variables).run())
-                .filteredOn(finding -> finding.key().equals("peer.limits.incompleteRequestBytes"))
-                .singleElement()
-                .matches(finding -> !finding.isWrong() && finding.what().contains("shop:"));
     }
 
     private void install(String type, Map<String, String> files) throws Exception {

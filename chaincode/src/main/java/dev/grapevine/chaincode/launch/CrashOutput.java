@@ -1,4 +1,4 @@
-package dev.grapevine.docker;
+package dev.grapevine.chaincode.launch;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Remembers the start of a chaincode's last crash report and the end of its output. A long stack trace hides its cause from a plain tail. */
-final class CrashOutput {
+public final class CrashOutput {
     /** The first lines of the reports of Go, Node.js and Java. */
     private static final Pattern REPORT =
             Pattern.compile("panic: |fatal error: |FATAL ERROR: |Exception in thread |[\\w.]*(Error|Exception)\\b");
@@ -23,7 +23,7 @@ final class CrashOutput {
     private final Deque<String> tail = new ArrayDeque<>();
     private long count;
 
-    synchronized void add(String line) {
+    public synchronized void add(String line) {
         count++;
         boolean begins = REPORT.matcher(line).lookingAt();
         if (begins && report.size() >= HEADLINES) {
@@ -38,7 +38,7 @@ final class CrashOutput {
         }
     }
 
-    synchronized List<String> lines() {
+    public synchronized List<String> lines() {
         long firstOfTail = count - tail.size() + 1;
         long omitted = report.isEmpty() ? 0 : firstOfTail - report.lastKey() - 1;
         return Stream.of(

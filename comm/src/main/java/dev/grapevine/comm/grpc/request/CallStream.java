@@ -1,0 +1,78 @@
+package dev.grapevine.comm.grpc.request;
+
+import dev.grapevine.proto.Rejection;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListener;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
+
+/**
+ * The HTTP/2 stream of one call, below gRPC. On the connection's thread.
+ *
+ * @param grpc takes the frames that are passed on
+ */
+public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler http2, Http2FrameListener grpc, int id) {
+    public static Status statusOf(Rejection why) {
+        return Status.RESOURCE_EXHAUSTED.withDescription(why.reason() + ": " + why.detail());
+    }
+
+    /** Passes bytes on to gRPC, which returns them to the flow control window. */
+    void pass(ByteBuf bytes, boolean endOfStream) {
+        try {
+            grpc.onDataRead(context, id, bytes, 0, endOfStream);
+        } catch (Http2Exception e) {
+            http2.onError(context, false, e);
+        } finally {
+            bytes.release();
+        }
+    }
+
+    /** Returns bytes that gRPC never sees to the flow control window. */
+    void consume(int bytes) {
+        try {
+            http2.decoder().flowController().consumeBytes(http2.connection().stream(id), bytes);
+            context.flush();
+        } catch (Http2Exception e) {
+            http2.onError(context, false, e);
+        }
+    }
+
+    /**
+     * Ends the call at once, and tells the service that it is cancelled. The client gets the status, unless it has not read the responses
+     * before it; then it gets a reset, which gRPC reports as RESOURCE_EXHAUSTED.
+     *
+     * @param status with a description in ASCII
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // a stream that is gone needs no status
+    public void end(Status status) {
+        Http2Stream stream = http2.connection().stream(id);
+        if (stream == null) {
+            return;
+        }
+        try {
+            grpc.onRstStreamRead(context, id, Http2Error.ENHANCE_YOUR_CALM.code());
+        } catch (Http2Exception e) {
+            http2.onError(context, false, e);
+        }
+        boolean reachable = stream.state().localSideOpen()
+                && !http2.encoder().flowController().hasFlowControlled(stream);
+        if (reachable) {
+            Http2Headers trailers = new DefaultHttp2Headers();
+            if (!stream.isHeadersSent()) {
+                trailers.status("200").set("content-type", "application/grpc");
+            }
+            trailers.setInt("grpc-status", status.getCode().value())
+                    .set("grpc-message", String.valueOf(status.getDescription()));
+            http2.encoder().writeHeaders(context, id, trailers, 0, true, context.newPromise());
+        }
+        Http2Error error = reachable ? Http2Error.NO_ERROR : Http2Error.ENHANCE_YOUR_CALM;
+        http2.resetStream(context, id, error.code(), context.newPromise());
+        context.flush(); // nothing else may happen on this connection, and until then the call keeps its memory
+    }
+}
