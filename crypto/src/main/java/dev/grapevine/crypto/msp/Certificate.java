@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A parsed X.509 certificate, its bytes kept. Equal if the bytes are. */
 final class Certificate {
+    /** Anyone can send a serial number of megabytes, and the time to print a number grows faster than its size. */
+    private static final int MAX_SHOWN_SERIAL_BITS = 512;
+
     private final ByteString der;
     private final CertificateForm form;
     /** The issuer whose signature this certificate was found to bear: each MSP that is asked, and each of its questions, needs to know. */
@@ -188,6 +191,10 @@ final class Certificate {
 
     @Override
     public String toString() {
-        return form.subject() + " (serial " + serialNumber().toString(16) + ")";
+        int bits = serialNumber().bitLength();
+        String serial = bits > MAX_SHOWN_SERIAL_BITS
+                ? "of " + bits + " bits"
+                : serialNumber().toString(16);
+        return form.subject() + " (serial " + serial + ")";
     }
 }

@@ -8,11 +8,13 @@ import static dev.grapevine.crypto.sign.DerCursor.demand;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.proto.RefusedException;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The four extensions of a certificate that concern certificate policies, and the check of a chain against them (RFC 5280, section 6.1, as Go
@@ -24,9 +26,12 @@ final class CertificatePolicies {
     private static final int INHIBIT_MAPPING = 0x81;
     private static final long UNLIMITED = Long.MAX_VALUE;
 
-    private final Set<ByteString> policies = new HashSet<>();
+    /** Hash tables would take quadratic time for policies that a sender has chosen to collide. */
+    private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
+
+    private final SortedSet<ByteString> policies = new TreeSet<>(ORDER);
     /** For a policy of the issuer, the policies of the subject that stand for it. */
-    private final Map<ByteString, Set<ByteString>> mappings = new HashMap<>();
+    private final Map<ByteString, Set<ByteString>> mappings = new TreeMap<>(ORDER);
     // Each counts the certificates that may follow before a restriction begins.
     private long requireExplicit = UNLIMITED;
     private long inhibitMapping = UNLIMITED;
@@ -54,7 +59,7 @@ final class CertificatePolicies {
     void readMappings(DerCursor in) throws RefusedException {
         while (!in.isAtEnd()) {
             DerCursor mapping = in.enter(SEQUENCE);
-            mappings.computeIfAbsent(mapping.content(OBJECT_IDENTIFIER), issuers -> new HashSet<>())
+            mappings.computeIfAbsent(mapping.content(OBJECT_IDENTIFIER), issuers -> new TreeSet<>(ORDER))
                     .add(mapping.content(OBJECT_IDENTIFIER));
         }
     }
@@ -120,9 +125,9 @@ final class CertificatePolicies {
         }
 
         private void narrow(CertificatePolicies own, boolean selfIssuedAuthority) {
-            Set<ByteString> expected = new HashSet<>();
+            Set<ByteString> expected = new TreeSet<>(ORDER);
             valid.values().forEach(expected::addAll);
-            Set<ByteString> remaining = new HashSet<>(own.policies);
+            Set<ByteString> remaining = new TreeSet<>(own.policies);
             boolean any = remaining.remove(ANY);
             if (!valid.containsKey(ANY)) {
                 remaining.retainAll(expected);
@@ -130,7 +135,7 @@ final class CertificatePolicies {
             if (any && (inhibitAny > 0 || selfIssuedAuthority)) {
                 remaining.addAll(expected);
             }
-            valid = new HashMap<>();
+            valid = new TreeMap<>(ORDER);
             remaining.forEach(policy -> valid.put(policy, Set.of(policy)));
             interrupted |= own.policies.isEmpty();
         }

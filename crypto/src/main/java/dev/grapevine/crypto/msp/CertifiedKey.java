@@ -17,23 +17,26 @@ import java.security.PublicKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** The public key in a certificate. Go's parser decides which keys are well-formed; Java's key factories are stricter in some points and laxer in others. */
 sealed interface CertifiedKey {
     /** A point on one of the four NIST curves. */
     record Ecdsa(ECPublicKey key) implements CertifiedKey {
-        private static final Set<String> CURVES =
-                Set.of("1.3.132.0.33", "1.2.840.10045.3.1.7", "1.3.132.0.34", "1.3.132.0.35");
+        /** The size of an uncompressed point on each curve. Bouncy Castle would also unwrap a shorter one from an octet string. */
+        private static final Map<String, Integer> POINT_BYTES =
+                Map.of("1.3.132.0.33", 57, "1.2.840.10045.3.1.7", 65, "1.3.132.0.34", 97, "1.3.132.0.35", 133);
+
         private static final ByteString ALGORITHM = ByteString.fromHex("06072a8648ce3d0201");
 
         private static Ecdsa of(ByteString curve, ByteString point, DistinguishedName subject) throws RefusedException {
             DerCursor name = new DerCursor(curve);
-            if (!name.isAt(OBJECT_IDENTIFIER) || !CURVES.contains(name.dottedIdentifier())) {
+            Integer size = name.isAt(OBJECT_IDENTIFIER) ? POINT_BYTES.get(name.dottedIdentifier()) : null;
+            if (size == null) {
                 throw new RefusedException(
                         "unsupported-key", subject + " has a key on a curve that is not a NIST curve");
             }
-            demand(point.startsWith(ByteString.fromHex("04")), "its key is compressed");
+            demand(point.size() == size && point.byteAt(0) == 4, "its key is compressed or malformed");
             ByteString algorithm = DerCursor.value(SEQUENCE, ALGORITHM.concat(curve));
             ByteString bits =
                     DerCursor.value(BIT_STRING, ByteString.copyFrom(new byte[1]).concat(point));

@@ -1,5 +1,6 @@
 package dev.grapevine.crypto.msp;
 
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,6 +12,10 @@ import java.util.regex.Pattern;
  * @param domain the domain in lower case
  */
 record Mailbox(String local, String domain) {
+    /** A hash table would take quadratic time for addresses that a sender has chosen to collide. */
+    static final Comparator<Mailbox> ORDER =
+            Comparator.comparing(Mailbox::domain).thenComparing(Mailbox::local);
+
     private static final Pattern ATOM = Pattern.compile("[A-Za-z0-9!#$%&'*+/=?^_`{|}~.-]");
     private static final Pattern QUOTED = Pattern.compile("[^\\x00\\t\\n\\r\"]");
     private static final Pattern QUOTED_ESCAPE = Pattern.compile("[^\\x00\\n\\r]");

@@ -43,6 +43,9 @@ public final class Msp {
     /** Fabric keeps 100 identities; a peer of a big network meets more, and one takes only some kilobytes. */
     static final int CACHED = 1_000;
 
+    /** Anyone can make an identity that is read without a chain, so larger ones are not kept. */
+    private static final int MAX_CACHED_BYTES = 16 * 1024;
+
     private final MspId id;
     private final Authorities authorities;
     private final Authorities tls;
@@ -161,7 +164,9 @@ public final class Msp {
     private Identity identity(PkiId pkiId, ByteString bytes, Certificate certificate) throws RefusedException {
         certificate.demandKnownKey();
         Identity identity = new Identity(this, pkiId, bytes, authorities.sanitise(certificate), rules);
-        cache.put(bytes, identity);
+        if (bytes.size() <= MAX_CACHED_BYTES) {
+            cache.put(bytes, identity);
+        }
         return identity;
     }
 

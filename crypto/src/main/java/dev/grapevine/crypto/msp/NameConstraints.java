@@ -7,11 +7,11 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.proto.RefusedException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The name constraints of a CA. As in Go, they bind the alternative names of the certificates below it, and never their subjects. */
 record NameConstraints(Subtrees permitted, Subtrees excluded) {
@@ -124,7 +124,7 @@ record NameConstraints(Subtrees permitted, Subtrees excluded) {
         private final List<String> domains = new ArrayList<>();
         private final List<String> uriDomains = new ArrayList<>();
         private final List<String> mailDomains = new ArrayList<>();
-        private final Set<Mailbox> mailboxes = new HashSet<>();
+        private final Set<Mailbox> mailboxes = new TreeSet<>(Mailbox.ORDER);
         private final AddressRanges ranges = new AddressRanges();
         private boolean allKnown = true;
 
