@@ -161,7 +161,7 @@ public final class Fields {
     }
 
     /** The fields that the bindings do not know. Go keeps them as they came, except that it shortens their tags. */
-    ByteString unknown() {
+    public ByteString unknown() {
         return unknown;
     }
 
