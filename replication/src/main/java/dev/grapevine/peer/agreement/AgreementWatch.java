@@ -211,6 +211,9 @@ public final class AgreementWatch {
 
     private void compared(
             OrganisationRecord organisation, Witness witness, Optional<Disagreement> before, Optional<Match> match) {
+        // The organisation may have been removed from the channel during the comparison.
+        disagreements.removeIf(
+                entry -> !organisations.containsKey(entry.witness().organisation()));
         Duration period = Duration.ofMinutes(Math.max(PERIOD_MINUTES, organisations.size()));
         boolean current = match.map(organisation::add).orElse(false);
         Optional<Disagreement> after = disagreements.of(witness.id());

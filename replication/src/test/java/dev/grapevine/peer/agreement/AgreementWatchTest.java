@@ -332,4 +332,19 @@ class AgreementWatchTest {
         assertThat(channel.meters.value("ledger_organisation_differs")).isZero();
         assertThat(directory).isEmptyDirectory();
     }
+
+    @Test
+    void aComparisonThatEndsAfterItsOrganisationWasRemovedDoesNotCount() {
+        b.invalidates(999);
+        c.invalidates(999).delay = Duration.ofSeconds(10);
+        channel.start();
+        channel.runSeconds(11);
+
+        c.alive = false;
+        c.delay = Duration.ofDays(1);
+        channel.organisations.remove(c.organisation);
+        channel.runSeconds(HOUR);
+
+        assertThat(channel.fork()).isEmpty();
+    }
 }
