@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The peers that disagree with this peer, with one block for each. An entry stays until a comparison refutes it, also if its peer
@@ -71,17 +72,19 @@ final class Disagreements {
 
     /** Whether at least two other organisations have this result, which means that this peer has forked. */
     boolean isConfirmed(Disagreement entry) {
-        return supporters(entry).size() >= 2;
+        return supporting(entry).limit(2).count() == 2;
     }
 
     /** The other organisations that have this result. The own organisation does not count, because it probably runs the same software. */
     List<MspId> supporters(Disagreement entry) {
+        return supporting(entry).sorted().toList();
+    }
+
+    private Stream<MspId> supporting(Disagreement entry) {
         return entries.values().stream()
                 .filter(entry::matches)
                 .map(other -> other.witness().organisation())
                 .filter(organisation -> !organisation.equals(ownOrganisation))
-                .distinct()
-                .sorted()
-                .toList();
+                .distinct();
     }
 }
