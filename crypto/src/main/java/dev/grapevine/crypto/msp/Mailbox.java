@@ -19,7 +19,7 @@ record Mailbox(String local, String domain) {
     private static final Pattern ATOM = Pattern.compile("[A-Za-z0-9!#$%&'*+/=?^_`{|}~.-]");
     private static final Pattern QUOTED = Pattern.compile("[^\\x00\\t\\n\\r\"]");
     private static final Pattern QUOTED_ESCAPE = Pattern.compile("[^\\x00\\n\\r]");
-    private static final Pattern ANY = Pattern.compile(".", Pattern.DOTALL);
+    private static final Pattern ANY = Pattern.compile("[\\s\\S]");
 
     /** Reads a text of ASCII characters. */
     static Optional<Mailbox> of(String text) {

@@ -12,6 +12,11 @@ record Disagreement(Witness witness, BlockResult own, BlockResult theirs, boolea
         return own.number();
     }
 
+    /** Different commit hashes alone may have a harmless cause in an earlier block that could not be compared. */
+    boolean hasKnownCause() {
+        return first || own.contradicts(theirs);
+    }
+
     /** Whether two peers differ from this peer in the same way, and so agree with each other. */
     boolean matches(Disagreement other) {
         if (block() != other.block() || own.difference(theirs) != other.own.difference(other.theirs)) {

@@ -72,7 +72,7 @@ final class Disagreements {
 
     /** Whether at least two other organisations have this result, which means that this peer has forked. */
     boolean isConfirmed(Disagreement entry) {
-        return supporting(entry).limit(2).count() == 2;
+        return entry.hasKnownCause() && supporting(entry).limit(2).count() == 2;
     }
 
     /** The other organisations that have this result. The own organisation does not count, because it probably runs the same software. */

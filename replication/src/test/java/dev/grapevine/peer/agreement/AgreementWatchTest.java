@@ -177,23 +177,26 @@ class AgreementWatchTest {
     }
 
     @Test
-    void peersThatLackTheFirstDifferentBlockStillProveAFork() {
+    void peersThatLackTheFirstDifferentBlockOnlyRaiseTheAlert() {
         own.invalidates(417);
         b.first = 700;
         c.first = 800;
 
         runFirstMinute();
 
-        assertThat(channel.fork()).startsWith(FORK + "at block 800, and perhaps earlier");
+        assertThat(channel.fork()).isEmpty();
+        assertThat(channel.with("C").getDescription()).contains("at block 800, and perhaps earlier");
     }
 
+    /** The pruned block may as well have had a code that Go peers choose at random, and any client can submit such a transaction. */
     @Test
-    void aPrunedPeerNoticesItsFork() {
+    void aPrunedPeerReportsDifferentHashesButStaysReady() {
         own.invalidates(417).first = 500;
 
         runFirstMinute();
 
-        assertThat(channel.fork()).startsWith(FORK + "at block 500, and perhaps earlier");
+        assertThat(channel.fork()).isEmpty();
+        assertThat(channel.with("B").getDescription()).contains("at block 500, and perhaps earlier");
     }
 
     @Test
