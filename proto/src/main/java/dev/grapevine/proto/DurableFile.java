@@ -28,9 +28,18 @@ public record DurableFile(Path path) {
 
     public void replaceWith(InputStream content) throws IOException {
         Path fresh = path.resolveSibling(path.getFileName() + ".new");
-        try (FileChannel channel = FileChannel.open(fresh, REPLACE, PrivateFiles.ofFile(fresh))) {
+        FileChannel channel = FileChannel.open(fresh, REPLACE, PrivateFiles.ofFile(fresh));
+        try (channel) {
             content.transferTo(Channels.newOutputStream(channel));
             channel.force(true);
+        } catch (IOException e) {
+            // A partial copy would keep the disk full.
+            try {
+                Files.deleteIfExists(fresh);
+            } catch (IOException stays) {
+                e.addSuppressed(stays);
+            }
+            throw e;
         }
         Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         // After a power cut the new name is there only if the folder was synced, too.

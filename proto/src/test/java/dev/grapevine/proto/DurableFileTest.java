@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,18 @@ class DurableFileTest {
         DurableFile nowhere = new DurableFile(folder.resolve("missing").resolve("file"));
 
         assertThatThrownBy(() -> nowhere.replace(bytes("content"))).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void leavesNoPartialFileIfTheCopyFails() throws Exception {
+        file().replace(bytes("old"));
+        InputStream closed = InputStream.nullInputStream();
+        closed.close();
+
+        assertThatThrownBy(() -> file().replaceWith(closed)).isInstanceOf(IOException.class);
+
+        assertThat(folder.toFile().list()).containsExactly("file");
+        assertThat(folder.resolve("file")).hasContent("old");
     }
 
     private DurableFile file() {
