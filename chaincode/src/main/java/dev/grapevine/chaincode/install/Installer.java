@@ -18,7 +18,7 @@ public record Installer(InstalledPackages packages, PackageBuilder builder, Dura
         return install(source, () -> {});
     }
 
-    /** @param done is run when the package's bytes are no longer needed, which may be after the timeout */
+    /** Installs a package, and runs {@code done} when its bytes are no longer needed, which may be after the timeout. */
     public CompletableFuture<Void> install(ChaincodePackage source, Runnable done) {
         PackageId id = source.id();
         if (packages.ids().contains(id) && !builder.hasFailed(id)) {

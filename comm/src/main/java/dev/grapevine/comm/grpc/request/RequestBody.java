@@ -26,7 +26,7 @@ public final class RequestBody {
         this.path = path;
     }
 
-    /** @param frame on the heap, and no longer the caller's */
+    /** Takes over the next frame, which must be on the heap. The caller must not use it again. */
     public void read(ByteBuf frame, boolean endOfStream) {
         ByteBuf bytes = frame;
         if (head != null) {
