@@ -234,12 +234,12 @@ class LaunchesTest {
         assertThat(launches.status(shop).failure())
                 .isEqualTo("it has crashed; the next proposal starts the chaincode again");
 
-        propose(shop);
+        var unusedFirst = propose(shop);
         last(runs).crash();
         time.runFor(Duration.ofHours(1));
         assertThat(runs).hasSize(6);
 
-        propose(shop);
+        var unusedSecond = propose(shop);
         last(runs).register();
         time.runFor(Duration.ofMinutes(1));
         last(runs).crash();

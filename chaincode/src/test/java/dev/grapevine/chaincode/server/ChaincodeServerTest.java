@@ -211,7 +211,7 @@ class ChaincodeServerTest {
 
     @Test
     void aPingWaitsLongerThanATransactionMayTake() {
-        assertThat(Pings.outlasting(Duration.ofSeconds(300)).timeout()).isGreaterThan(Duration.ofSeconds(300));
+        assertThat(Pings.outlasting(Duration.ofMinutes(5)).timeout()).isGreaterThan(Duration.ofMinutes(5));
     }
 
     @Test

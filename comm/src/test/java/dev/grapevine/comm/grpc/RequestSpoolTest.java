@@ -40,7 +40,7 @@ class RequestSpoolTest {
 
     private void awaitEmptySpool() {
         while (spool.toFile().list().length > 0 && !Thread.currentThread().isInterrupted()) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
     }
 

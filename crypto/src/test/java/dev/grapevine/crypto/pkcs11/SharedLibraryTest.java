@@ -51,7 +51,7 @@ class SharedLibraryTest {
         Thread reset = new Thread(library::reset);
         reset.start();
         while (reset.getState() == Thread.State.RUNNABLE) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
 
         token.loginGate.complete(true);
