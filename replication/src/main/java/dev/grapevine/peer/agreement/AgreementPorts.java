@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * What the comparisons in one channel depend on.
+ * The comparisons in one channel depend on these components.
  *
  * @param organisations returns the application organisations of the current configuration
  * @param peers returns the other live peers of the channel

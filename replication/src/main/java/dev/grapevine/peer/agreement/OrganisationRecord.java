@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the comparisons with one organisation have shown, and when the next one is due. Times are readings of the monotonic clock. */
+/** Holds the results of the comparisons with one organisation, and the time of the next one. Times are readings of the monotonic clock. */
 final class OrganisationRecord {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
     private static final int PAUSE_GROWTH = 3;

@@ -32,7 +32,7 @@ final class PeerComparison {
     /** The most blocks of other peers' disagreements that one comparison requests. */
     private static final int CROSS_CHECKS = 4;
 
-    /** What earlier comparisons have learned about a peer. */
+    /** Holds the facts that earlier comparisons have learned about a peer. */
     static final class Notes {
         /** The peer lacks the blocks before this one. Go peers do not announce that, and log an error for each request. */
         long first;

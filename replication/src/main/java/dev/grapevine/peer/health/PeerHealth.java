@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** The health checks for an operator. */
 public final class PeerHealth {
-    /** What to do about a fork; {@code doctor} gives the same advice. */
+    /** The health check and {@code doctor} give this advice about a fork. */
     public static final String FORK_REMEDY =
             "Do not let clients use this peer. Run 'grapevine ledger rebuild', or join again from"
                     + " another organisation's snapshot, and report the difference as a bug.";
