@@ -5,6 +5,7 @@ import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -61,6 +62,7 @@ public final class ChannelFolders {
                 .map(folder -> new ChannelId(folder.getFileName().toString()))
                 .filter(this::exists)
                 .filter(channel -> Files.exists(leftMark(channel)) == left)
+                .filter(channel -> !new LedgerName(root.resolve(channel.name())).isForeignTo(channel))
                 .toList();
     }
 
@@ -110,9 +112,27 @@ public final class ChannelFolders {
 
     /** Gives it its name, durably. */
     public void finish(ChannelId channel) throws IOException {
+        Path directory = root.resolve(channel.name());
+        if (Files.isDirectory(directory)) {
+            moveAside(channel);
+        }
+        new LedgerName(unfinished(channel)).write(channel.name());
         sync(unfinished(channel));
-        Files.move(unfinished(channel), root.resolve(channel.name()), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(unfinished(channel), directory, StandardCopyOption.ATOMIC_MOVE);
         sync(root);
+    }
+
+    /** An operator has moved only the database away. The notes about it must not apply to the new one, and other files may be the operator's. */
+    private void moveAside(ChannelId channel) throws IOException {
+        if (Files.exists(of(channel), LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(of(channel) + " is not a directory; if it is a symbolic link, its target is missing");
+        }
+        int number = 1;
+        while (Files.exists(root.resolve(channel + "~" + number))) {
+            number++;
+        }
+        Path aside = Files.move(root.resolve(channel.name()), root.resolve(channel + "~" + number));
+        LOG.warn("Moved the remains of an earlier ledger aside: channel={} directory={}", channel, aside);
     }
 
     /** Deletes a channel's directory. It loses its name first, so that {@link #open} finishes the deletion after a crash. */
