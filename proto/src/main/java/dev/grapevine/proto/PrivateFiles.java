@@ -48,6 +48,17 @@ public final class PrivateFiles {
         }
     }
 
+    /** The absolute path without symbolic links. The file need not exist. */
+    public static Path realPath(Path path) throws IOException {
+        Path absolute = path.toAbsolutePath();
+        Path parent = absolute.getParent();
+        if (parent == null || Files.exists(absolute)) {
+            return absolute.toRealPath();
+        }
+        Path resolved = realPath(parent).resolve(absolute.getFileName()).normalize();
+        return Files.exists(resolved) ? resolved.toRealPath() : resolved;
+    }
+
     /** The attributes to create a new file with. */
     public static FileAttribute<?>[] ofFile(Path file) {
         return attributes(file, FILE);

@@ -6,6 +6,8 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -96,14 +98,17 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
                     ChannelBackup.addIfPresent(writer, data, name);
                 }
             }
+            if (Files.notExists(data.resolve(ID))) {
+                writer.add(ID, source.getBytes(StandardCharsets.UTF_8));
+            }
             return logged(writer.commit(source, only, keep));
         }
     }
 
     /** In the peer's directory itself, the backups would share the peer's lock file. Among the ledgers, a start might delete them. */
     private void requireOwnDirectory() throws IOException {
-        Path root = backups.root().toAbsolutePath().normalize();
-        if (root.startsWith(data.toAbsolutePath().normalize().resolve(ChannelBackup.LEDGERS))
+        Path root = PrivateFiles.realPath(backups.root());
+        if (root.startsWith(PrivateFiles.realPath(data.resolve(ChannelBackup.LEDGERS)))
                 || (Files.exists(root) && Files.isSameFile(root, data))) {
             throw new IOException("ledger.backups.rootDir is " + root + ", which the peer uses for its own files");
         }
@@ -124,12 +129,32 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
     private String id() throws IOException {
         DurableFile file = new DurableFile(data.resolve(ID));
         if (Files.notExists(file.path())) {
-            file.replace(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+            return newId(file);
         }
         String id = Files.readString(file.path()).strip();
         if (!id.matches("[0-9a-f-]+")) {
             throw new IOException(file + " is damaged; write the word after 'source' in a backup's manifest into it");
         }
+        return id;
+    }
+
+    /** A full disk still takes an empty file, so the ID is in the name of one until it can be written. */
+    private String newId(DurableFile file) throws IOException {
+        String prefix = ID + "-";
+        String id = BackupDirectory.children(data).stream()
+                .map(child -> child.getFileName().toString())
+                .filter(name -> name.matches(prefix + "[0-9a-f-]{36}"))
+                .map(name -> name.substring(prefix.length()))
+                .findFirst()
+                .orElseGet(() -> UUID.randomUUID().toString());
+        Path named = Files.write(data.resolve(prefix + id), new byte[0]);
+        try {
+            file.replace(id.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            LOG.warn("Cannot write {}, which the next backup tries again: {}", file, Printable.reason(e));
+            return id;
+        }
+        Files.delete(named);
         return id;
     }
 

@@ -287,11 +287,24 @@ class BackupTest {
     }
 
     @Test
-    void thePeersOwnDirectoriesCannotHoldTheBackups() {
-        for (Path wrong : List.of(data, data.resolve("ledgers/_old"))) {
+    void thePeersOwnDirectoriesCannotHoldTheBackups() throws IOException {
+        Path link = Files.createSymbolicLink(root.resolve("link"), data.resolve("ledgers"));
+        for (Path wrong : List.of(data, data.resolve("ledgers/_old"), link.resolve("_new/backups"))) {
             backups = new BackupDirectory(wrong);
             assertThatThrownBy(this::backUp).hasMessageEndingWith("which the peer uses for its own files");
         }
+    }
+
+    @Test
+    void theSeriesOfBackupsBeginsAlthoughItsIdCannotBeWritten() throws IOException {
+        Path obstacle = Files.createDirectory(data.resolve("backup-id.new"));
+        Manifest first = backUp().manifest();
+        assertThat(restore(first).resolve("backup-id")).hasContent(first.source());
+
+        Files.delete(obstacle);
+
+        assertThat(backUp().manifest().source()).isEqualTo(first.source());
+        assertThat(data.resolve("backup-id")).hasContent(first.source());
     }
 
     @Test
