@@ -13,8 +13,8 @@ import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +46,16 @@ public final class StoppedPeer {
         void run(StoppedPeer peer) throws IOException;
     }
 
+    /** The directory is missing or has no channel, so it is probably not the one that the operator means. */
+    public static final class NoLedgersException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private NoLedgersException(Path directory) {
+            super(directory.toAbsolutePath() + (Files.exists(directory) ? " contains no ledger" : " does not exist")
+                    + "; check peer.fileSystemPath");
+        }
+    }
+
     private StoppedPeer(
             Path directory, Path snapshots, ServiceSettings services, FolderLock lock, LedgerDirectory ledgers) {
         this.lock = lock;
@@ -72,7 +82,9 @@ public final class StoppedPeer {
 
     private static void change(Path directory, ServiceSettings services, Operation operation) throws IOException {
         Path snapshots = PeerOptions.snapshots(directory, services);
-        PrivateFiles.createFolder(directory);
+        if (!Files.isDirectory(directory.resolve("ledgers")) && !Files.isDirectory(directory.resolve("ledgersData"))) {
+            throw new NoLedgersException(directory);
+        }
         try (FolderLock lock = FolderLock.tryTake(directory, FolderFormat.CURRENT)
                         .orElseThrow(() -> new IOException(
                                 BUSY + "lock is already acquired on file " + directory.resolve("lock")));
@@ -134,7 +146,7 @@ public final class StoppedPeer {
      * @param block unsigned
      */
     public void rollback(String name, long block) throws IOException {
-        ChannelId channel = find(name).orElseThrow(() -> new IOException("ledgerID [" + name + "] does not exist"));
+        ChannelId channel = find(name).orElseThrow(() -> absent("ledgerID [" + name + "]"));
         SortedSet<ChannelId> channels = activeAndPaused();
         channels.add(channel);
         requireWholeChains("rollback any channel", channels);
@@ -188,6 +200,9 @@ public final class StoppedPeer {
 
     /** Claims the directory first, since opening a ledger upgrades it. */
     private void requireWholeChains(String action, Set<ChannelId> channels) throws IOException {
+        if (channels.isEmpty()) {
+            throw new NoLedgersException(takeover.folder());
+        }
         lock.claim();
         List<String> partial = new ArrayList<>();
         for (ChannelId channel : channels) {
@@ -218,8 +233,11 @@ public final class StoppedPeer {
         if (ChannelId.isLegal(name) && ledgers.marks().has(new ChannelId(name), Mark.PAUSED)) {
             return new ChannelId(name);
         }
-        return find(name)
-                .orElseThrow(() ->
-                        new IOException(context + "cannot update ledger status, ledger [" + name + "] does not exist"));
+        return find(name).orElseThrow(() -> absent(context + "cannot update ledger status, ledger [" + name + "]"));
+    }
+
+    private IOException absent(String ledger) {
+        return new IOException(
+                ledger + " does not exist in " + takeover.folder().toAbsolutePath());
     }
 }

@@ -150,7 +150,8 @@ class StoppedPeerTest {
 
         assertThat(data.resolve("ledgers/other")).doesNotExist();
         assertThatThrownBy(() -> change(peer -> peer.unjoin("other")))
-                .hasMessage("unjoin channel [other]: cannot update ledger status, ledger [other] does not exist");
+                .hasMessage("unjoin channel [other]: cannot update ledger status, ledger [other] does not exist in "
+                        + data);
         try (GossipPeer peer = start()) {
             assertThat(peer.channels()).containsExactly(LAB);
             peer.join(genesis).join().value();
@@ -322,13 +323,29 @@ class StoppedPeerTest {
     @Test
     void anUnknownChannelIsRefusedWithoutClaimingTheDirectory() {
         assertThatThrownBy(() -> change(peer -> peer.pause("absent")))
-                .hasMessage("cannot update ledger status, ledger [absent] does not exist");
-        assertThatThrownBy(() -> change(peer -> peer.unjoin("../ledgersData"))).hasMessageEndingWith("does not exist");
-        assertThatThrownBy(() -> change(peer -> peer.resume("absent"))).hasMessageEndingWith("does not exist");
+                .hasMessage("cannot update ledger status, ledger [absent] does not exist in " + data);
+        assertThatThrownBy(() -> change(peer -> peer.unjoin("../ledgersData")))
+                .hasMessageEndingWith("does not exist in " + data);
+        assertThatThrownBy(() -> change(peer -> peer.resume("absent")))
+                .hasMessageEndingWith("does not exist in " + data);
         assertThatThrownBy(() -> change(peer -> peer.rollback("absent", 0)))
-                .hasMessage("ledgerID [absent] does not exist");
+                .hasMessage("ledgerID [absent] does not exist in " + data);
 
         assertThat(data.resolve("format")).doesNotExist();
+    }
+
+    @Test
+    void aWrongDirectoryIsNamedAndLeftAsItIs() throws IOException {
+        data = folder.resolve("wrong");
+        assertThatThrownBy(() -> change(StoppedPeer::reset)).hasMessageStartingWith(data + " does not exist");
+
+        Files.createDirectory(data);
+        assertThatThrownBy(() -> change(peer -> peer.unjoin("lab"))).hasMessageStartingWith(data + " contains no");
+        assertThat(data).isEmptyDirectory();
+
+        Files.createDirectory(data.resolve("ledgers"));
+        assertThatThrownBy(() -> change(StoppedPeer::reset)).hasMessageStartingWith(data + " contains no");
+        assertThatThrownBy(() -> change(StoppedPeer::rebuildDatabases)).hasMessageStartingWith(data + " contains no");
     }
 
     @Test

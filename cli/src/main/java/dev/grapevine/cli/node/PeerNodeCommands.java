@@ -59,30 +59,30 @@ final class PeerNodeCommands implements Runnable {
     @Command(name = "pause", description = "Make the peer start without a channel.")
     void pause(@Mixin Channel channel) {
         String name = channel.required();
-        change(peer -> peer.pause(name));
+        change(absent(name), peer -> peer.pause(name));
     }
 
     @Command(name = "resume", description = "Make the peer open a paused channel again.")
     void resume(@Mixin Channel channel) {
         String name = channel.required();
-        change(peer -> peer.resume(name));
+        change(absent(name), peer -> peer.resume(name));
     }
 
     @Command(name = "unjoin", description = "Delete a channel's blocks, state and private data.")
     void unjoin(@Mixin Channel channel) {
         String name = channel.required();
-        change(peer -> peer.unjoin(name));
+        change("unjoin channel [" + name + "]: " + absent(name), peer -> peer.unjoin(name));
     }
 
     @Command(name = "rebuild-dbs", description = "Drop the state of all channels, so that the next start rebuilds it.")
     void rebuild() {
-        change(StoppedPeer::rebuildDatabases);
+        change("cannot rebuild databases", StoppedPeer::rebuildDatabases);
     }
 
     /** Fabric fails in the same way on every directory of v2 or later. */
     @Command(name = "upgrade-dbs", description = "Report that no upgrade is required; a start upgrades the directory.")
     void upgrade() {
-        change(peer -> {
+        change("cannot upgrade databases", peer -> {
             throw new CommandFailure(
                     peer.hasFormatOfV1()
                             ? "the ledgers have the data format of Fabric v1, which only Fabric's own peer can upgrade"
@@ -92,7 +92,7 @@ final class PeerNodeCommands implements Runnable {
 
     @Command(name = "reset", description = "Roll all channels back to their genesis blocks.")
     void reset() {
-        change(StoppedPeer::reset);
+        change("cannot reset channels", StoppedPeer::reset);
     }
 
     @Command(name = "rollback", description = "Remove a channel's newest blocks, which the next start fetches again.")
@@ -106,7 +106,7 @@ final class PeerNodeCommands implements Runnable {
                     String block) {
         long number = unsigned(block);
         String name = channel.required();
-        change(peer -> peer.rollback(name, number));
+        change("ledgerID [" + name + "] does not exist", peer -> peer.rollback(name, number));
     }
 
     private static long unsigned(String block) {
@@ -117,10 +117,17 @@ final class PeerNodeCommands implements Runnable {
         }
     }
 
-    private static void change(StoppedPeer.Operation operation) {
+    private static String absent(String channel) {
+        return "cannot update ledger status, ledger [" + channel + "] does not exist";
+    }
+
+    /** The text {@code withoutLedgers} begins the error in a directory without ledgers. It is Fabric's text, if Fabric fails there. */
+    private static void change(String withoutLedgers, StoppedPeer.Operation operation) {
         NodeCommand.activate(new LogbackLevels());
         try {
             StoppedPeer.change(NodeCommand.read(coreYaml(), System.getenv(), CoreYaml::readAsFabric), operation);
+        } catch (StoppedPeer.NoLedgersException e) {
+            throw new CommandFailure(withoutLedgers + ": " + e.getMessage());
         } catch (IOException | UncheckedIOException | IllegalArgumentException | LedgerException e) {
             throw new CommandFailure(Printable.reason(e));
         }
