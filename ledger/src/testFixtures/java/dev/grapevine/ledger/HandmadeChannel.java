@@ -212,7 +212,9 @@ public final class HandmadeChannel {
         BlockData.Builder data = BlockData.newBuilder();
         List.of(transactions).forEach(transaction -> data.addData(transaction.toByteString()));
         Block block = Block.newBuilder()
-                .setHeader(BlockHeader.newBuilder().setNumber(height()))
+                .setHeader(BlockHeader.newBuilder()
+                        .setNumber(height())
+                        .setDataHash(Sha256.of(ByteString.copyFrom(data.getDataList()))))
                 .setData(data)
                 .build();
         return validator.commit(validator.rules().examine(block));

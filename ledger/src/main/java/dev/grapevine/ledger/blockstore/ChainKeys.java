@@ -28,7 +28,17 @@ public final class ChainKeys {
     /** The row of {@link TrustedBlocks}. */
     static final byte[] TRUSTED = "trusted-blocks".getBytes(StandardCharsets.UTF_8);
 
+    private static final byte[] REMOVED_BLOCK = "removed-block/".getBytes(StandardCharsets.UTF_8);
+
     private ChainKeys() {}
+
+    /** The header hash of a block that a rollback has removed. The private data store deletes the row when the number is committed again. */
+    public static byte[] removedBlock(long number) {
+        return ByteBuffer.allocate(REMOVED_BLOCK.length + Long.BYTES)
+                .put(REMOVED_BLOCK)
+                .putLong(number)
+                .array();
+    }
 
     static byte[] base(ChainInfo base) {
         return ByteBuffer.allocate(Long.BYTES

@@ -62,6 +62,12 @@ final class ChainTruncation {
                     for (int seen = 0; seen < ROWS_PER_SLICE && rows.isValid(); seen++, rows.next()) {
                         if (!ChainKeys.isBefore(rows.value(), store.height())) {
                             batch.delete(open.of(index), rows.key());
+                            if (index == Table.HASHES) {
+                                batch.put(
+                                        open.of(Table.NOTES),
+                                        ChainKeys.removedBlock(Keys.number(rows.value())),
+                                        rows.key());
+                            }
                         }
                     }
                 });

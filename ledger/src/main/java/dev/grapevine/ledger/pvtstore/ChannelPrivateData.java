@@ -189,6 +189,9 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
 
     /** Since when a set of a block is missing that {@link #forClient} would give; empty if no such set is missing. */
     public Optional<Instant> missingSince(long block, Predicate<Policy> mayHave, boolean implicitForAll) {
+        if (!state.get().isCommitted(block)) {
+            return Optional.empty();
+        }
         PrivateSearch search = search(mayHave);
         return search.ids(Table.PRIVATE_MISSING, block).stream()
                 .filter(search.forClient(implicitForAll))
@@ -215,7 +218,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
 
     /** The private data that a committed transaction wrote to a collection, without purged keys; empty if it is not here or has expired. */
     public Optional<ByteString> set(Height place, Space collection) {
-        return tables.set(new SetId(place, collection));
+        return state.get().isCommitted(place.block()) ? tables.set(new SetId(place, collection)) : Optional.empty();
     }
 
     /** The entry of a private key with its plain value; empty if the key does not exist or its value is not here. */

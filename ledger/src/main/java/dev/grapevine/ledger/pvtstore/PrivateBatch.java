@@ -73,6 +73,18 @@ final class PrivateBatch {
         index(id, set.keyHashes(), expiry);
     }
 
+    /** As {@link #store}, for a write set that has its row. The row is written only if the write set has lost keys since. */
+    void storeAgain(SetId id, PrivateSet set, long expiry) throws RocksDBException {
+        if (open.db().get(open.of(Table.PRIVATE_SETS), PrivateRows.set(id), NOTHING)
+                == set.bytes().size()) {
+            removeNote(id);
+            index(id, set.keyHashes(), expiry);
+        } else {
+            remove(id);
+            store(id, set, expiry);
+        }
+    }
+
     /** Notes a set as missing. A set of which every key is purged is known without asking anybody, and is stored as an empty set. */
     void noteMissing(SetId id, MissingNote note) throws RocksDBException {
         Set<ByteString> keys = note.expected().keys();

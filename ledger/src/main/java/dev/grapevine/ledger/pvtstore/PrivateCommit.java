@@ -15,6 +15,8 @@ import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,17 +34,23 @@ final class PrivateCommit {
     private final PrivateBatch changes;
     private final ValidatedBlock block;
     private final Purges purges;
+    private final EarlierCommit earlier;
+    /** The stored write sets of an earlier commit that match this block. */
+    private final Map<SetId, PrivateSet> retained = new HashMap<>();
+
     private final List<MissingSet> missing = new ArrayList<>();
 
-    PrivateCommit(PrivateTables tables, PrivateBatch changes, ValidatedBlock block) {
+    PrivateCommit(PrivateTables tables, PrivateBatch changes, ValidatedBlock block) throws RocksDBException {
         this.tables = tables;
         this.changes = changes;
         this.block = block;
         this.purges = new Purges(tables, changes, block.number(), block.privateSets());
+        this.earlier = new EarlierCommit(tables, changes, block);
     }
 
     /** Adds everything to the batch. */
     void add() throws RocksDBException {
+        reviewEarlierCommit();
         removeValues();
         removeExpiredSets();
         purges.add();
@@ -56,6 +64,38 @@ final class PrivateCommit {
         if (!missing.isEmpty()) {
             tables.tell(listener -> listener.missing(missing));
         }
+    }
+
+    /** Keeps the rows of an earlier commit that belong to this block's write sets, and discards all others. */
+    private void reviewEarlierCommit() throws RocksDBException {
+        Set<SetId> stale = new HashSet<>(earlier.sets());
+        for (HashedSet hashed : block.privateSets()) {
+            SetId id = hashed.in(block.number());
+            if (stale.contains(id) && retain(hashed, id)) {
+                stale.remove(id);
+            }
+        }
+        for (SetId id : stale) {
+            earlier.discard(id);
+        }
+    }
+
+    private boolean retain(HashedSet hashed, SetId id) throws RocksDBException {
+        ExpectedSet expected = expected(hashed, id);
+        Definition.Collection collection = hashed.collection();
+        long expiry = collection == null ? 0 : collection.expiry(block.number());
+        Optional<PrivateSet> set = earlier.matching(id, expected);
+        if (set.isPresent()) {
+            retained.put(id, set.get());
+            changes.storeAgain(id, set.get(), expiry);
+            return true;
+        }
+        Optional<MissingNote> note = changes.note(id)
+                .filter(found -> hashed.valid() && found.transaction().equals(hashed.id()) && !changes.isStored(id));
+        if (note.isPresent()) {
+            changes.noteMissing(id, new MissingNote(hashed.id(), note.get().since(), expiry, expected));
+        }
+        return note.isPresent();
     }
 
     /** A plain value goes with its hash. */
@@ -89,8 +129,7 @@ final class PrivateCommit {
     private void claim(HashedSet hashed) throws RocksDBException {
         SetId id = hashed.in(block.number());
         Definition.Collection collection = hashed.collection();
-        // Where the state is computed anew, the set has been stored or noted since the first time.
-        Optional<PrivateSet> set = changes.stored(id);
+        Optional<PrivateSet> set = Optional.ofNullable(retained.get(id));
         if (set.isEmpty() && collection != null && tables.keeps(collection)) {
             ExpectedSet expected = expected(hashed, id);
             set = tables.pushed
@@ -114,8 +153,8 @@ final class PrivateCommit {
     /** After a rebuild or a rollback, the marks of later purges are there already, and their keys must not come back with an expired set. */
     private ExpectedSet expected(HashedSet hashed, SetId id) throws RocksDBException {
         ExpectedSet whole = ExpectedSet.of(hashed.hashes());
-        boolean isRepeated = block.number() < Math.max(tables.chain.height(), tables.chain.preResetHeight());
-        Set<ByteString> later = isRepeated ? changes.purgedSince(id.collection(), whole.keys(), id.place()) : Set.of();
+        Set<ByteString> later =
+                earlier.isRepeated() ? changes.purgedSince(id.collection(), whole.keys(), id.place()) : Set.of();
         return whole.without(key -> purges.isPurged(id, key) || later.contains(key));
     }
 

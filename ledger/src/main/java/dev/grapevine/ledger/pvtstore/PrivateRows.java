@@ -100,6 +100,11 @@ public final class PrivateRows {
         return join(StateKeys.entry(collection, keyHash), place(place));
     }
 
+    /** Such a row for the same key at another place. */
+    static byte[] mentionAt(byte[] row, Height place) {
+        return join(Arrays.copyOf(row, row.length - PLACE_BYTES), place(place));
+    }
+
     /** The place in such a row. */
     static Height placeOfMention(byte[] row) {
         return StateKeys.place(row);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.simulator.EndorsementException;
@@ -213,7 +214,8 @@ final class StoredPrivateValues implements PrivateValues {
         return snapshot.read((open, options) -> {
             Map<SetId, MissingNote> sets = new TreeMap<>();
             try (RocksIterator notes = open.db().newIterator(open.of(Table.PRIVATE_MISSING), options)) {
-                notes.seekToLast();
+                // A rebuild or a rollback leaves the notes of later blocks.
+                notes.seekForPrev(Keys.number(snapshot.height()));
                 for (int seen = 0; seen < MAX_RECENT && isSince(notes, since); seen++) {
                     SetId set = PrivateRows.set(notes.key());
                     if (set.collection().equals(collection)) {

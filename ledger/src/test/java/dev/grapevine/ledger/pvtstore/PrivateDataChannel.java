@@ -319,6 +319,14 @@ final class PrivateDataChannel implements AutoCloseable {
         data.upkeep.await();
     }
 
+    /** Removes the blocks from a height on, and computes the state anew. The transactions to come have new ids. */
+    void rollBack(long height) {
+        chain.truncate(height);
+        blocks.subList((int) height - 1, blocks.size()).clear();
+        rebuild(blocks.size());
+        skipping(100);
+    }
+
     /** Writes the snapshot after the last block, and returns its hash. */
     String snapshot(Path folder) throws IOException {
         ByteString hash = Sha256.of(ByteString.EMPTY);
