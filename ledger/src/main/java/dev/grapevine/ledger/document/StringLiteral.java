@@ -45,11 +45,20 @@ final class StringLiteral {
         if (text[position] == '"') {
             return ascii;
         }
-        StringBuilder string = new StringBuilder(ascii);
+        StringBuilder string = new StringBuilder(mostCharacters(start)).append(ascii);
         for (int next = next(); next != END; next = next()) {
             string.appendCodePoint(next);
         }
         return string.toString();
+    }
+
+    /** Enough room for a string from its start. A builder that grows would take twice as much. */
+    private int mostCharacters(int start) {
+        int end = position;
+        while (text[end] != '"') {
+            end += text[end] == '\\' ? 2 : 1;
+        }
+        return end - start;
     }
 
     /** Compares by code points. */

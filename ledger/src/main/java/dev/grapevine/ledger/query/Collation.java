@@ -1,7 +1,5 @@
 package dev.grapevine.ledger.query;
 
-import com.ibm.icu.text.Collator;
-import com.ibm.icu.util.ULocale;
 import dev.grapevine.ledger.document.Json;
 import java.math.BigDecimal;
 import java.util.Iterator;
@@ -9,15 +7,7 @@ import java.util.Map;
 
 /** CouchDB's order of values: null, false, true, numbers, strings by ICU's root collation, arrays, objects. */
 final class Collation {
-    /** A frozen collator would make all threads share one lock. */
-    private static final ThreadLocal<Collator> COLLATOR =
-            ThreadLocal.withInitial(() -> Collator.getInstance(ULocale.ROOT));
-
     private Collation() {}
-
-    static Collator collator() {
-        return COLLATOR.get();
-    }
 
     /** The position of a value's type in the order, from 0 for null to 6 for objects. */
     static int rank(Json value) {
@@ -33,7 +23,7 @@ final class Collation {
     /** Compares two values. The recursion is only as deep as the shallower one, so one of them must come from a query. */
     static int compare(Json one, Json other) {
         if (one instanceof Json.Text text && other instanceof Json.Text otherText) {
-            return compare(text.value(), otherText.value());
+            return TextOrder.compare(text.value(), otherText.value());
         }
         if (one instanceof Json.Whole whole && other instanceof Json.Whole otherWhole) {
             return whole.value().compareTo(otherWhole.value());
@@ -68,10 +58,6 @@ final class Collation {
         return other instanceof Json.Text ? -1 : compare(one, other);
     }
 
-    private static int compare(String one, String other) {
-        return one.equals(other) ? 0 : collator().compare(one, other);
-    }
-
     private static BigDecimal exact(Json number) {
         return number instanceof Json.Whole whole
                 ? new BigDecimal(whole.value())
@@ -96,7 +82,7 @@ final class Collation {
                 return 1;
             }
             Map.Entry<String, Json> counterpart = others.next();
-            int order = compare(member.getKey(), counterpart.getKey());
+            int order = TextOrder.compare(member.getKey(), counterpart.getKey());
             order = order == 0 ? compare(member.getValue(), counterpart.getValue()) : order;
             if (order != 0) {
                 return order;

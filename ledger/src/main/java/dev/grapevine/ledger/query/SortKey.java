@@ -1,9 +1,7 @@
 package dev.grapevine.ledger.query;
 
 import com.google.protobuf.ByteString;
-import com.ibm.icu.text.CollationElementIterator;
 import com.ibm.icu.text.RawCollationKey;
-import com.ibm.icu.text.RuleBasedCollator;
 import dev.grapevine.ledger.document.Json;
 import dev.grapevine.ledger.document.Numbers;
 import java.util.List;
@@ -16,9 +14,6 @@ import java.util.List;
  */
 final class SortKey implements Json.Visitor {
     static final int MAX_BYTES = 1 << 16;
-
-    /** The key of a string of this length is small enough to be computed in full. */
-    private static final int SHORT_TEXT = 1 << 12;
 
     /** Ends an array or an object, and sorts before the tag of any further element. */
     private static final int END = 1;
@@ -35,7 +30,7 @@ final class SortKey implements Json.Visitor {
 
     /** Identifies this encoding together with the collation that ICU implements. */
     static String version() {
-        return "2/" + Collation.collator().getVersion();
+        return "3/" + TextOrder.version();
     }
 
     static ByteString of(Json value) {
@@ -59,30 +54,13 @@ final class SortKey implements Json.Visitor {
         bytes.write(FIRST_TAG + Collation.rank(value));
         if (value instanceof Json.Text text) {
             // ICU's sort key ends with its only zero byte.
-            RawCollationKey key = Collation.collator().getRawCollationKey(significantPart(text.value()), null);
-            bytes.write(key.bytes, 0, key.size);
+            RawCollationKey key = TextOrder.key(text.value(), MAX_BYTES);
+            bytes.write(key.bytes, 0, Math.min(key.size, MAX_BYTES));
         } else if (value instanceof Json.Whole whole) {
             number(whole, whole.value().doubleValue());
         } else if (value instanceof Json.Real real) {
             number(real, real.value());
         }
-    }
-
-    /** The start of a text that decides the first {@link #MAX_BYTES} of its key. A key begins with a byte or more for each primary weight. */
-    private static String significantPart(String text) {
-        if (text.length() <= SHORT_TEXT) {
-            return text;
-        }
-        CollationElementIterator elements =
-                ((RuleBasedCollator) Collation.collator()).getCollationElementIterator(text);
-        for (int weights = 0; weights < 2 * MAX_BYTES; ) {
-            int element = elements.next();
-            if (element == CollationElementIterator.NULLORDER) {
-                return text;
-            }
-            weights += CollationElementIterator.primaryOrder(element) == 0 ? 0 : 1;
-        }
-        return text.substring(0, elements.getOffset());
     }
 
     private void number(Json exact, double nearest) {
