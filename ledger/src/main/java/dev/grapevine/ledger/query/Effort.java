@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 final class Effort {
     private static final int MAX_COMPARISONS = 5_000_000;
 
-    /** About the number of steps after which PCRE gives up. */
-    private static final int REGEX_STEPS = 10_000_000;
+    /** Where no clock limits a regular expression, it gets so many steps for each character, which keeps a commit linear in its size. */
+    private static final int UNTIMED_STEPS_OF_CHARACTER = 64;
 
     private static final int MAX_MEBIBYTES = 8;
 
@@ -21,21 +21,27 @@ final class Effort {
     private static final Duration MAX_TIME = Duration.ofSeconds(3);
 
     /** Reading the clock is a system call, which most documents never need. */
-    private static final int STEPS_BETWEEN_CHECKS = 1_024;
+    private static final int STEPS_BETWEEN_CHECKS = 16_384;
 
-    private static final int STEPS_OF_COMPARISON = 16;
+    private static final int STEPS_OF_COMPARISON = 256;
+    private static final int STEPS_OF_BYTE = 16;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final LongSupplier cpuNanos;
     private long comparisons;
-    private int regexSteps;
+    private long searchStepsLeft;
     private long bytes;
     private long stepsSinceCheck;
     /** Zero until the clock is first read. */
     private long deadline;
 
     Effort(LongSupplier cpuNanos) {
+        this(cpuNanos, Long.MAX_VALUE / 2);
+    }
+
+    private Effort(LongSupplier cpuNanos, long searchSteps) {
         this.cpuNanos = cpuNanos;
+        this.searchStepsLeft = searchSteps;
     }
 
     /** The effort for a client's query. */
@@ -43,9 +49,9 @@ final class Effort {
         return new Effort(THREADS::getCurrentThreadCpuTime);
     }
 
-    /** The effort for the filter of an index, whose outcome is stored and must not depend on a clock. */
+    /** The effort for the filter of an index, which runs inside a commit. */
     static Effort untimed() {
-        return new Effort(() -> 0);
+        return new Effort(() -> 0, STEPS_BETWEEN_CHECKS);
     }
 
     /** Counts comparisons, and refuses the query if there are too many. */
@@ -57,14 +63,19 @@ final class Effort {
         spend((long) count * STEPS_OF_COMPARISON);
     }
 
-    /** Counts a step of a regular expression; returns false once the steps are used up. */
-    boolean regexStep() {
-        if (regexSteps == REGEX_STEPS) {
-            return false;
+    /** Counts the preparation of a text of this length for a regular expression. */
+    void beginSearch(int length) {
+        searchStepsLeft += (long) length * UNTIMED_STEPS_OF_CHARACTER;
+        compare(length / 64);
+    }
+
+    /** Counts steps of a regular expression, and refuses the query if there are too many. */
+    void search(int steps) {
+        searchStepsLeft -= steps;
+        if (searchStepsLeft < 0) {
+            throw new QueryException("a regular expression needs too many steps for one document");
         }
-        regexSteps++;
-        spend(1);
-        return true;
+        spend(steps);
     }
 
     /** Counts memory that is out of proportion to the query's text, and refuses the query if there is too much. */
@@ -74,7 +85,7 @@ final class Effort {
             throw new QueryException("the paths and regular expressions of the query need more than " + MAX_MEBIBYTES
                     + " MiB of memory");
         }
-        spend(count);
+        spend(count * STEPS_OF_BYTE);
     }
 
     int allocated() {

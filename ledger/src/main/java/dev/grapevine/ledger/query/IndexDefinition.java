@@ -183,12 +183,27 @@ public final class IndexDefinition {
         return !(filter instanceof Selector.Everything);
     }
 
-    /** Whether a document passes the filter of a partial index. An error excludes the document, as in CouchDB. */
+    /**
+     * Whether a document gets an entry. A document whose test is given up gets one, because a commit can neither wait nor fail; each query then
+     * decides with {@link #passes}.
+     */
     public boolean admits(Document document) {
         try {
-            return filter.matches(document.fields(), Effort.untimed());
+            return passes(document, Effort.untimed());
+        } catch (QueryException givenUp) {
+            return true;
+        }
+    }
+
+    /** Whether a document passes the filter of a partial index. One of CouchDB's errors excludes the document, as it does there. */
+    boolean passes(Document document, Effort effort) {
+        try {
+            return filter.matches(document.fields(), effort);
         } catch (QueryException e) {
-            return false;
+            if (e.isOfCouchDb()) {
+                return false;
+            }
+            throw e;
         }
     }
 

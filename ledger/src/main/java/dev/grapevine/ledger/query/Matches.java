@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 /** The documents that match a selector, in the order of an index. They are searched in small steps, so that a long search can pause. */
 abstract class Matches implements AutoCloseable {
     private final Selector selector;
+    private final IndexDefinition index;
     private long documentsRead;
 
-    Matches(Selector selector) {
+    Matches(Selector selector, IndexDefinition index) {
         this.selector = selector;
+        this.index = index;
     }
 
     /** A matching document. */
@@ -44,7 +46,11 @@ abstract class Matches implements AutoCloseable {
     final @Nullable Match test(KeyCursor at) {
         documentsRead++;
         Match candidate = new Match(at.key(), at.entry());
-        return selector.matches(candidate.document().fields(), Effort.timed()) ? candidate : null;
+        Effort effort = Effort.timed();
+        return index.passes(candidate.document(), effort)
+                        && selector.matches(candidate.document().fields(), effort)
+                ? candidate
+                : null;
     }
 
     final long documentsRead() {
@@ -52,8 +58,8 @@ abstract class Matches implements AutoCloseable {
     }
 
     /** The matches among documents that come in the right order already. */
-    static Matches among(KeyCursor documents, Selector selector) {
-        return new Matches(selector) {
+    static Matches among(KeyCursor documents, Selector selector, IndexDefinition index) {
+        return new Matches(selector, index) {
             private boolean exhausted;
 
             @Override

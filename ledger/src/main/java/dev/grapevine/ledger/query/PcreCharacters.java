@@ -3,59 +3,93 @@ package dev.grapevine.ledger.query;
 import static dev.grapevine.ledger.query.PcreTranslator.require;
 import static java.util.Map.entry;
 
+import com.ibm.icu.text.UnicodeSet;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** A position in a PCRE pattern, and the translation of what stands for one character: escapes and classes. Erlang's PCRE has Latin-1 tables. */
+/** A position in a PCRE pattern, and the sets of characters for which its escapes and classes stand. Erlang's PCRE has Latin-1 tables. */
 final class PcreCharacters {
-    private static final String UPPER = "A-Z\\xc0-\\xd6\\xd8-\\xde";
-    private static final String LOWER = "a-z\\xaa\\xb5\\xba\\xdf-\\xf6\\xf8-\\xff";
+    private static final UnicodeSet UPPER = ranges("AZ\300\326\330\336");
+    private static final UnicodeSet LOWER = ranges("az\252\252\265\265\272\272\337\366\370\377");
+    private static final UnicodeSet ALPHA = new UnicodeSet(UPPER).addAll(LOWER).freeze();
+    private static final UnicodeSet DIGIT = ranges("09");
+    private static final UnicodeSet ALNUM = new UnicodeSet(ALPHA).addAll(DIGIT).freeze();
+    private static final UnicodeSet SPACE = ranges("\t\r  ");
+    private static final UnicodeSet GRAPH = ranges("!~\240\377");
 
     /** The members of {@code \w}. */
-    static final String WORD = "0-9_" + UPPER + LOWER;
+    static final UnicodeSet WORD = new UnicodeSet(ALNUM).add('_').freeze();
 
-    private static final Map<String, String> POSIX_CLASSES = Map.ofEntries(
-            entry("alpha", UPPER + LOWER),
+    private static final Map<String, UnicodeSet> POSIX_CLASSES = Map.ofEntries(
+            entry("alpha", ALPHA),
             entry("upper", UPPER),
             entry("lower", LOWER),
-            entry("digit", "0-9"),
-            entry("xdigit", "0-9A-Fa-f"),
-            entry("alnum", "0-9" + UPPER + LOWER),
+            entry("digit", DIGIT),
+            entry("xdigit", ranges("09AFaf")),
+            entry("alnum", ALNUM),
             entry("word", WORD),
-            entry("space", "\\s"),
-            entry("blank", " \\t"),
-            entry("ascii", "\\x00-\\x7f"),
-            entry("cntrl", "\\x00-\\x1f\\x7f-\\x9f"),
-            entry("graph", "\\x21-\\x7e\\xa1-\\xff"),
-            entry("print", "\\x20-\\x7e\\xa0-\\xff"),
-            entry("punct", "\\p{Punct}\\xa1-\\xa9\\xab-\\xb4\\xb6-\\xb9\\xbb-\\xbf\\xd7\\xf7"));
+            entry("space", SPACE),
+            entry("blank", ranges("\t\t  ")),
+            entry("ascii", ranges("\0\377")),
+            entry("cntrl", ranges("\0\37\177\237")),
+            entry("graph", GRAPH),
+            entry("print", ranges(" ~\240\377")),
+            entry("punct", new UnicodeSet(GRAPH).removeAll(ALNUM).freeze()));
+
+    private static final Map<String, UnicodeSet> ESCAPED_SETS = Map.of(
+            "d", DIGIT,
+            "s", SPACE,
+            "w", WORD,
+            "h",
+                    new UnicodeSet("[\\t\\x20\\xa0\\x{1680}\\x{180e}\\x{2000}-\\x{200a}\\x{202f}\\x{205f}\\x{3000}]")
+                            .freeze(),
+            "v", new UnicodeSet("[\\n-\\r\\x85\\x{2028}\\x{2029}]").freeze());
+
+    private static final UnicodeSet BYTES = ranges("\0\377");
+    private static final UnicodeSet CODE_POINTS = new UnicodeSet(
+                    0, Character.MIN_SURROGATE - 1, Character.MAX_SURROGATE + 1, Character.MAX_CODE_POINT)
+            .freeze();
 
     private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\^?)([a-z]+):]");
-    private static final Pattern SAME_IN_JAVA = Pattern.compile("[dDsShHvV]");
-    private static final Pattern PROPERTY = Pattern.compile("([pP])(?:([A-Z])|\\{(\\^?)(\\w+)})");
+    private static final Pattern ESCAPED_SET = Pattern.compile("[dDsSwWhHvV]");
+    private static final Pattern PROPERTY = Pattern.compile("([pP])(?:([A-Z])|\\{(\\^?)(\\w+|L&)})");
     private static final Pattern HEXADECIMAL = Pattern.compile("x(?:\\{(\\p{XDigit}{1,6})}|(\\p{XDigit}{0,2}))");
     private static final Pattern OCTAL = Pattern.compile("[0-7]{1,3}");
     private static final Pattern DASH_OF_RANGE = Pattern.compile("-(?!]|\\[:|\\\\[dDsSwWhHvVpP])");
     private static final Pattern QUOTED = Pattern.compile("(.*?)(?:\\\\E|\\z)", Pattern.DOTALL);
 
     private final String pattern;
+    /** The characters that a text can have. */
+    private final UnicodeSet alphabet;
+
+    private final Effort effort;
     private int position;
 
-    PcreCharacters(String pattern) {
+    PcreCharacters(String pattern, boolean onBytes, Effort effort) {
         this.pattern = pattern;
+        this.alphabet = onBytes ? BYTES : CODE_POINTS;
+        this.effort = effort;
     }
 
-    static String literal(int character) {
-        return "\\x{" + Integer.toHexString(character) + "}";
+    /** @param bounds the first and the last character of each range */
+    private static UnicodeSet ranges(String bounds) {
+        UnicodeSet set = new UnicodeSet();
+        for (int index = 0; index < bounds.length(); index += 2) {
+            set.add(bounds.charAt(index), bounds.charAt(index + 1));
+        }
+        return set.freeze();
     }
 
     boolean hasNext() {
         return position < pattern.length();
     }
 
-    int next() {
+    private int next() {
         require(hasNext());
         int character = pattern.codePointAt(position);
         position += Character.charCount(character);
@@ -66,6 +100,12 @@ final class PcreCharacters {
     boolean take(char expected) {
         boolean found = hasNext() && pattern.charAt(position) == expected;
         position += found ? 1 : 0;
+        return found;
+    }
+
+    boolean take(String expected) {
+        boolean found = pattern.startsWith(expected, position);
+        position += found ? expected.length() : 0;
         return found;
     }
 
@@ -90,61 +130,103 @@ final class PcreCharacters {
         return text == null ? "" : text.group(1);
     }
 
-    /** Translates a class from behind its opening bracket. */
-    String characterClass() {
-        StringBuilder java = new StringBuilder(take('^') ? "[^" : "[");
+    UnicodeSet any(boolean withNewline) {
+        return withNewline ? alphabet : new UnicodeSet(alphabet).remove('\n');
+    }
+
+    UnicodeSet literal(int character, boolean ignoresCase) {
+        return range(character, character, ignoresCase);
+    }
+
+    private UnicodeSet range(int first, int last, boolean ignoresCase) {
+        require(first <= last && alphabet.contains(first) && alphabet.contains(last));
+        UnicodeSet set = new UnicodeSet(first, last);
+        if (ignoresCase) {
+            effort.compare((last - first) / 16);
+            set.closeOver(UnicodeSet.CASE).removeAllStrings();
+        }
+        return set.retainAll(alphabet);
+    }
+
+    /** Parses a literal, an escape or a class. */
+    UnicodeSet characters(boolean ignoresCase) {
+        if (!take('[')) {
+            UnicodeSet escaped = escapedSet();
+            return escaped == null ? literal(character(), ignoresCase) : escaped;
+        }
+        boolean negated = take('^');
+        UnicodeSet members = new UnicodeSet();
         // A closing bracket in the first place is a member.
         do {
-            java.append(member());
+            addMember(members, ignoresCase);
         } while (!take(']'));
-        return java.append(']').toString();
+        return within(members, negated);
     }
 
-    private String member() {
+    private UnicodeSet within(UnicodeSet set, boolean negated) {
+        effort.compare(set.getRangeCount() / 16);
+        return negated ? new UnicodeSet(alphabet).removeAll(set) : new UnicodeSet(alphabet).retainAll(set);
+    }
+
+    private void addMember(UnicodeSet members, boolean ignoresCase) {
         Matcher posix = take(POSIX_CLASS);
         if (posix != null) {
-            require(POSIX_CLASSES.containsKey(posix.group(2)));
-            return "[" + posix.group(1) + POSIX_CLASSES.get(posix.group(2)) + "]";
-        }
-        int start = position;
-        if (take('\\')) {
-            String set = take('Q')
-                    ? String.join(
-                            "",
-                            quoted().codePoints()
-                                    .mapToObj(PcreCharacters::literal)
-                                    .toList())
-                    : escapedSet();
-            if (set != null) {
-                return set;
+            UnicodeSet named = POSIX_CLASSES.get(posix.group(2));
+            require(named != null);
+            boolean hasCase = UPPER.equals(named) || LOWER.equals(named);
+            members.addAll(within(
+                    ignoresCase && hasCase ? ALPHA : Objects.requireNonNull(named),
+                    !posix.group(1).isEmpty()));
+        } else if (take("\\Q")) {
+            quoted().codePoints().forEach(character -> members.addAll(literal(character, ignoresCase)));
+        } else {
+            UnicodeSet set = escapedSet();
+            if (set == null) {
+                int first = character();
+                set = range(first, take(DASH_OF_RANGE) == null ? first : character(), ignoresCase);
             }
-            position = start;
+            members.addAll(set);
         }
-        String first = literal(memberCharacter());
-        return take(DASH_OF_RANGE) == null ? first : first + "-" + literal(memberCharacter());
     }
 
-    private int memberCharacter() {
+    private int character() {
         return take('\\') ? escapedCharacter() : next();
     }
 
-    /** Translates an escape that stands for a set of characters, from behind its backslash; null if it is another escape. */
-    @Nullable
-    String escapedSet() {
-        Matcher same = take(SAME_IN_JAVA);
-        if (same != null) {
-            return "\\" + same.group();
+    /** Parses an escape that stands for a set of characters; returns null if something else comes next. */
+    private @Nullable UnicodeSet escapedSet() {
+        if (!take('\\')) {
+            return null;
+        }
+        Matcher letter = take(ESCAPED_SET);
+        if (letter != null) {
+            String name = letter.group().toLowerCase(Locale.ROOT);
+            return within(Objects.requireNonNull(ESCAPED_SETS.get(name)), !name.equals(letter.group()));
         }
         Matcher property = take(PROPERTY);
         if (property != null) {
             boolean negated = property.group(1).equals("P") != "^".equals(property.group(3));
-            return (negated ? "\\P{Is" : "\\p{Is") + property.group(property.group(2) == null ? 4 : 2) + "}";
+            return within(property(property.group(property.group(2) == null ? 4 : 2)), negated);
         }
-        return take('w') ? "[" + WORD + "]" : take('W') ? "[^" + WORD + "]" : null;
+        position--;
+        return null;
+    }
+
+    /** A general category or a script. */
+    private static UnicodeSet property(String name) {
+        try {
+            return name.equals("Any")
+                    ? CODE_POINTS
+                    : new UnicodeSet()
+                            .applyPropertyAlias(
+                                    name.length() <= 2 && !name.equals("Yi") ? "gc" : "sc", name.replace('&', 'C'));
+        } catch (IllegalArgumentException e) {
+            throw new PatternSyntaxException("PCRE has no such property", name, -1);
+        }
     }
 
     /** The character that an escape stands for, from behind its backslash. */
-    int escapedCharacter() {
+    private int escapedCharacter() {
         Matcher hexadecimal = take(HEXADECIMAL);
         if (hexadecimal != null) {
             return Integer.parseInt("0" + hexadecimal.group(hexadecimal.group(1) == null ? 2 : 1), 16);

@@ -74,7 +74,7 @@ public final class QueryCursor implements AutoCloseable {
             throw QueryException.badRequest("bad_request", "partition specified on non-partitioned db");
         }
         Optional<KeyCursor> ordered = documents.walk(index, span);
-        matches = ordered.map(walk -> Matches.among(walk, query.selector))
+        matches = ordered.map(walk -> Matches.among(walk, query.selector, index))
                 .orElseGet(() -> new SortedScan(documents, index, span, query.selector));
         access = ordered.isEmpty() ? Access.SORTED_SCAN : accessOf(index, span);
     }

@@ -2,37 +2,61 @@ package dev.grapevine.ledger.query;
 
 import dev.grapevine.ledger.document.Json;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** The argument of {@code $regex}. CouchDB runs PCRE on the UTF-8 bytes of pattern and value, unless the pattern begins with {@code (*UTF8)}. */
+/**
+ * The argument of {@code $regex}. CouchDB runs PCRE on the UTF-8 bytes of pattern and value, unless the pattern begins with {@code (*UTF8)}.
+ *
+ * <p>RE2/J searches in linear time, with memory that does not depend on the text. Only a pattern that it cannot express goes to Java's
+ * backtracking matcher. A search that is given up fails, and never counts as a mismatch.
+ */
 final class RegularExpression {
     /** PCRE limits a compiled pattern to 64 KiB. */
     private static final int MAX_LENGTH = 1 << 15;
 
-    /** About what a compiled pattern takes for each class, and for each character of the translation. One {@code \b} has eight classes. */
-    private static final long BYTES_OF_CLASS = 400;
+    /** About what RE2/J needs for an instruction, together with the state of a search. */
+    private static final long BYTES_OF_INSTRUCTION = 200;
 
-    private static final long BYTES_OF_CHARACTER = 4;
+    /** About what Java needs for each character of a translation. */
+    private static final long BYTES_OF_CHARACTER = 12;
+
+    /** RE2/J runs each instruction at most once for a character. So many of them count as one further step. */
+    private static final int INSTRUCTIONS_OF_STEP = 8;
+
     private static final String UNICODE = "(*UTF8)";
 
-    private final Pattern pattern;
+    /** Java starts a match between the halves of a surrogate pair unless the text of its pattern has such a pair. */
+    private static final String WHOLE_CHARACTERS = "(?:" + Character.toString(0x10000) + "){0}";
+
+    private final Predicate<CharSequence> search;
+    private final int stepsOfRead;
     private final boolean onBytes;
 
-    private RegularExpression(Pattern pattern, boolean onBytes) {
-        this.pattern = pattern;
+    private RegularExpression(Translation pattern, boolean onBytes, Effort effort) {
         this.onBytes = onBytes;
+        effort.allocate(BYTES_OF_CHARACTER * pattern.java().length());
+        if (pattern.re2() == null) {
+            Pattern backtracking = Pattern.compile(pattern.java() + (onBytes ? "" : WHOLE_CHARACTERS));
+            search = text ->
+                    backtracking.matcher(text).useTransparentBounds(true).find();
+            stepsOfRead = 1;
+        } else {
+            effort.allocate(BYTES_OF_INSTRUCTION * (4 + pattern.instructions()));
+            var linear = com.google.re2j.Pattern.compile(pattern.re2());
+            search = text -> linear.matcher(text).find();
+            stepsOfRead = 1 + pattern.instructions() / INSTRUCTIONS_OF_STEP;
+        }
     }
 
-    /** @throws QueryException if PCRE refuses the expression, or if it uses a feature of PCRE that Java lacks */
+    /** @throws QueryException if PCRE refuses the expression, or if it uses a feature of PCRE that both matchers lack */
     static RegularExpression compile(String source, Effort effort) {
         boolean onBytes = !source.startsWith(UNICODE);
         try {
             PcreTranslator.require(source.length() <= MAX_LENGTH);
-            String java = PcreTranslator.translate(onBytes ? bytesOf(source) : source.substring(UNICODE.length()));
-            long classes = java.chars().filter(character -> character == '[').count();
-            effort.allocate(BYTES_OF_CLASS * (1 + classes) + BYTES_OF_CHARACTER * java.length());
-            return new RegularExpression(Pattern.compile(java, Pattern.UNIX_LINES | Pattern.UNICODE_CASE), onBytes);
+            String pattern = onBytes ? bytesOf(source) : source.substring(UNICODE.length());
+            return new RegularExpression(PcreTranslator.translate(pattern, onBytes, effort), onBytes, effort);
         } catch (PatternSyntaxException e) {
             throw SelectorParser.badArgument(Operator.REGEX, new Json.Text(source));
         }
@@ -42,46 +66,29 @@ final class RegularExpression {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /** Too much backtracking counts as no match, as in CouchDB. */
+    /** @throws QueryException if the search is given up */
     boolean isFoundIn(String value, Effort effort) {
-        effort.compare(value.length() / 64);
+        String text = onBytes ? bytesOf(value) : value;
+        effort.beginSearch(text.length());
         try {
-            return pattern.matcher(new Counted(onBytes ? bytesOf(value) : value, effort))
-                    .useTransparentBounds(true)
-                    .find();
-        } catch (OutOfStepsException e) {
-            return false;
+            return search.test(new Counted(text, effort, stepsOfRead));
         } catch (StackOverflowError e) {
-            throw new QueryException("a regular expression repeats a group too often for a value of " + value.length()
-                    + " characters; use a character class instead of alternatives, or a possessive quantifier");
+            throw new QueryException("a regular expression that needs backtracking repeats a group too often for a"
+                    + " value of " + value.length() + " characters; use a character class or a possessive quantifier");
         }
     }
 
-    private static final class OutOfStepsException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        OutOfStepsException() {
-            super(null, null, false, false);
-        }
-    }
-
-    /** A text that counts the matcher's steps. With transparent bounds, every lookahead asks for the length; see {@link PcreTranslator#TICK}. */
-    private record Counted(String text, Effort effort) implements CharSequence {
-        private void step() {
-            if (!effort.regexStep()) {
-                throw new OutOfStepsException();
-            }
-        }
-
+    /** A text that counts the matcher's steps. With transparent bounds, every lookahead asks for the length; see {@link Translation#TICK}. */
+    private record Counted(String text, Effort effort, int steps) implements CharSequence {
         @Override
         public int length() {
-            step();
+            effort.search(steps);
             return text.length();
         }
 
         @Override
         public char charAt(int index) {
-            step();
+            effort.search(steps);
             return text.charAt(index);
         }
 

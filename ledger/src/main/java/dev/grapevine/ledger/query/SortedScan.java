@@ -30,7 +30,7 @@ final class SortedScan extends Matches {
     private @Nullable ByteString firstLeftOut;
 
     SortedScan(Documents documents, IndexDefinition index, Span span, Selector selector) {
-        super(selector);
+        super(selector, index);
         this.documents = documents;
         this.index = index;
         this.span = span;
@@ -63,8 +63,7 @@ final class SortedScan extends Matches {
     }
 
     private void consider(@Nullable Match match) {
-        ByteString entry =
-                match == null || !index.admits(match.document()) ? null : index.entry(match.key(), match.document());
+        ByteString entry = match == null ? null : index.entry(match.key(), match.document());
         if (match == null
                 || entry == null
                 || !span.contains(entry)

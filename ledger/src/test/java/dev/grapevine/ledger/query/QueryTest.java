@@ -180,7 +180,7 @@ class QueryTest {
         AtomicLong seconds = new AtomicLong();
         Supplier<Effort> slow = () -> new Effort(() -> TimeUnit.SECONDS.toNanos(seconds.incrementAndGet()));
         String numbers = "[" + "0,".repeat(1_000) + "0]";
-        Json document = parse("{'w':" + numbers + ",'t':'" + "a".repeat(100) + "'}", JsonReader.Kind.VALUE);
+        Json document = parse("{'w':" + numbers + ",'t':'" + "a".repeat(100_000) + "'}", JsonReader.Kind.VALUE);
 
         for (String text : List.of(
                 "{'t':{'$regex':'a*a*a*b'}}",
