@@ -1,7 +1,6 @@
 package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.UndecidableException;
@@ -9,6 +8,8 @@ import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.state.Space;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 
@@ -25,17 +26,38 @@ final class PrivateSets {
         }
     }
 
-    /** @param definitions of the state before the block */
+    /**
+     * Returns the sets with their definitions. Of an invalid transaction's sets for an undefined chaincode, only the first is listed. None of
+     * them can be stored, and the work for each would grow with the length of a name that the client has made up.
+     *
+     * @param definitions of the state before the block
+     */
     List<HashedSet> list(Definitions definitions) {
-        return found.stream()
-                .map(set -> set.definedBy(definition(definitions, set.hashes().space())))
-                .toList();
+        List<HashedSet> sets = new ArrayList<>(found.size());
+        HashedSet undefined = null;
+        for (HashedSet set : found) {
+            Space space = set.hashes().space();
+            if (undefined == null || !isOfSameChaincode(set, undefined)) {
+                sets.add(set.definedBy(lookUp(() -> definitions.collection(space))));
+                undefined = set.valid() || lookUp(() -> definitions.find(space.namespace())) != null ? null : set;
+            }
+        }
+        return sets;
+    }
+
+    /** The sets of one namespace share the object of its name, so the comparison does not go through the name. */
+    private static boolean isOfSameChaincode(HashedSet one, HashedSet other) {
+        return one.transaction() == other.transaction()
+                && one.hashes()
+                        .space()
+                        .namespace()
+                        .equals(other.hashes().space().namespace());
     }
 
     /** A definition that cannot be read ends a channel where a transaction is judged by it, and not because an invalid one names it. */
-    private static Definition.@Nullable Collection definition(Definitions definitions, Space collection) {
+    private static <T> @Nullable T lookUp(Supplier<Optional<T>> definition) {
         try {
-            return definitions.collection(collection).orElse(null);
+            return definition.get().orElse(null);
         } catch (UndecidableException e) {
             return null;
         }

@@ -1,11 +1,12 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionHashedReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.NsReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.TxReadWriteSet;
@@ -92,7 +93,7 @@ public record ReadWriteSet(List<Namespace> namespaces) {
         if (namespaces.size() < 2) {
             return false;
         }
-        Set<ByteString> names = new HashSet<>();
+        Set<ByteString> names = new TreeSet<>(KeyOrder.BYTES);
         return !namespaces.stream().map(Namespace::name).allMatch(names::add);
     }
 }

@@ -2,12 +2,14 @@ package dev.grapevine.ledger.privatedata;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.form.KeyAccess;
+import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.proto.Sha256;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -24,7 +26,8 @@ public record ExpectedSet(ByteString hash, Map<ByteString, ByteString> writes, S
 
     /** The expectation that follows from a transaction. */
     public static ExpectedSet of(KeyAccess hashes) {
-        Map<ByteString, ByteString> writes = new HashMap<>();
+        // The client of an invalid transaction chooses these hashes, and could make their hash codes equal.
+        Map<ByteString, ByteString> writes = new TreeMap<>(KeyOrder.BYTES);
         hashes.writes()
                 .forEach(write -> writes.put(write.key(), write.isDeletion() ? ByteString.EMPTY : write.value()));
         return new ExpectedSet(
@@ -32,24 +35,31 @@ public record ExpectedSet(ByteString hash, Map<ByteString, ByteString> writes, S
                 writes,
                 hashes.metadataWrites().stream()
                         .map(KeyAccess.MetadataWrite::key)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toCollection(ExpectedSet::noKeys)));
+    }
+
+    private static Set<ByteString> noKeys() {
+        return new TreeSet<>(KeyOrder.BYTES);
     }
 
     /** The hashes of all keys. */
     public Set<ByteString> keys() {
-        Set<ByteString> all = new HashSet<>(metadata);
+        Set<ByteString> all = noKeys();
+        all.addAll(metadata);
         all.addAll(writes.keySet());
         return all;
     }
 
     /** The expectation once some keys, given by their hashes, are purged. */
     public ExpectedSet without(Predicate<ByteString> purged) {
-        Set<ByteString> gone = keys().stream().filter(purged).collect(Collectors.toSet());
+        Set<ByteString> gone = keys().stream().filter(purged).collect(Collectors.toCollection(ExpectedSet::noKeys));
         if (gone.isEmpty()) {
             return this;
         }
-        ExpectedSet rest = new ExpectedSet(ByteString.EMPTY, new HashMap<>(writes), new HashSet<>(metadata));
+        ExpectedSet rest = new ExpectedSet(ByteString.EMPTY, new TreeMap<>(KeyOrder.BYTES), noKeys());
+        rest.writes.putAll(writes);
         rest.writes.keySet().removeAll(gone);
+        rest.metadata.addAll(metadata);
         rest.metadata.removeAll(gone);
         return rest;
     }

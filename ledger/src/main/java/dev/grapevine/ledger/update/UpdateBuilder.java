@@ -6,6 +6,7 @@ import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.SpaceKey;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ public final class UpdateBuilder {
 
     /** Adds the writes of a valid transaction. */
     public void add(ReadWriteSet transaction, Height version) {
-        Map<Key, KeyChange> changes = new LinkedHashMap<>();
+        Map<SpaceKey, KeyChange> changes = new LinkedHashMap<>();
         for (Namespace namespace : transaction.namespaces()) {
             gather(namespace.publicKeys(), changes);
             namespace.collections().forEach(access -> gather(access, changes));
@@ -41,14 +42,12 @@ public final class UpdateBuilder {
         changes.forEach((key, change) -> put(key.space(), key.key(), change, version));
     }
 
-    private record Key(Space space, ByteString key) {}
-
-    private static void gather(KeyAccess access, Map<Key, KeyChange> changes) {
+    private static void gather(KeyAccess access, Map<SpaceKey, KeyChange> changes) {
         for (KeyAccess.Write write : access.writes()) {
-            changes.merge(new Key(access.space(), write.key()), KeyChange.of(write), KeyChange::then);
+            changes.merge(new SpaceKey(access.space(), write.key()), KeyChange.of(write), KeyChange::then);
         }
         for (KeyAccess.MetadataWrite write : access.metadataWrites()) {
-            changes.merge(new Key(access.space(), write.key()), KeyChange.of(write), KeyChange::then);
+            changes.merge(new SpaceKey(access.space(), write.key()), KeyChange.of(write), KeyChange::then);
         }
     }
 

@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.SpaceKey;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,7 +24,7 @@ public final class Updates {
     private final BitSet filter = new BitSet();
 
     private final SortedMap<Space, NavigableMap<ByteString, StateEntry>> spaces = new TreeMap<>();
-    private final Set<Map.Entry<Space, ByteString>> metadataOnly = new HashSet<>();
+    private final Set<SpaceKey> metadataOnly = new HashSet<>();
 
     /** The new entry of a key; null if the key is left alone. */
     public @Nullable StateEntry get(Space space, ByteString key) {
@@ -38,7 +38,7 @@ public final class Updates {
 
     /** Whether the block gives a key new metadata and leaves its value as earlier blocks have written it. */
     public boolean changesOnlyMetadata(Space space, ByteString key) {
-        return !metadataOnly.isEmpty() && metadataOnly.contains(Map.entry(space, key));
+        return !metadataOnly.isEmpty() && metadataOnly.contains(new SpaceKey(space, key));
     }
 
     /** Whether the block gives any key new metadata without a new value. */
@@ -56,7 +56,7 @@ public final class Updates {
         boolean unwritten = get(space, key) == null || changesOnlyMetadata(space, key);
         put(space, key, entry);
         if (unwritten) {
-            metadataOnly.add(Map.entry(space, key));
+            metadataOnly.add(new SpaceKey(space, key));
         }
     }
 
@@ -80,7 +80,7 @@ public final class Updates {
 
     void put(Space space, ByteString key, StateEntry entry) {
         if (!metadataOnly.isEmpty()) {
-            metadataOnly.remove(Map.entry(space, key));
+            metadataOnly.remove(new SpaceKey(space, key));
         }
         filter.set(bit(key));
         spaces.computeIfAbsent(space, first -> new TreeMap<>(KeyOrder.BYTES)).put(key, entry);
