@@ -42,6 +42,7 @@ public final class Admission {
     private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
     private volatile @Nullable Channel held;
     private boolean holds;
+    private long servedBytes = AdmissionLimits.servedBytes();
     private RequestSizes sizes;
 
     /** Tells a connection from others by its two addresses, as gRPC does not say which channel is whose. */
@@ -80,6 +81,11 @@ public final class Admission {
         sizes = new RequestSizes(sizes.memory(), bytes, sizes.spool());
     }
 
+    /** Sets the bytes that the requests being served may take together. Call it before {@link #guard}. */
+    void limitServed(long bytes) {
+        servedBytes = bytes;
+    }
+
     /** Has the next guarded server bind its port without accepting connections; callers wait until {@link #open}. */
     public void hold() {
         holds = true;
@@ -110,7 +116,7 @@ public final class Admission {
                     return server;
                 })
                 .addTransportFilter(new Greeting())
-                .intercept(new ServiceLimit(Integer.MAX_VALUE))
+                .intercept(new ServiceLimit(Integer.MAX_VALUE, servedBytes))
                 .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS);
         RequestSpool spool = sizes.spool();
         if (spool != null) {

@@ -49,6 +49,11 @@ public record AdmissionLimits(
                 Duration.ofMinutes(1));
     }
 
+    /** Returns the bytes for requests that are being served, which are enough for any request that the limits of a process admit. */
+    static long servedBytes() {
+        return Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP;
+    }
+
     public AdmissionLimits withConnections(int changed) {
         return new AdmissionLimits(changed, bytes, unread, introduction, request, idle);
     }

@@ -102,6 +102,11 @@ final class InboundCall implements ArrivingCall {
         return held > 0;
     }
 
+    /** Returns the bytes that have arrived since the call was last served. */
+    synchronized long arrived() {
+        return wasServed ? held : held - COST;
+    }
+
     /** Marks the request as complete, with somebody at work on it. */
     synchronized void serve() {
         if (!over) {

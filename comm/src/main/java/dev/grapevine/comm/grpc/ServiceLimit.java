@@ -11,6 +11,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +25,16 @@ final class ServiceLimit implements ServerInterceptor {
 
     private final int limit;
     private final Semaphore free;
+    private final ServedBytes bytes;
 
     /** @param limit at least 1 */
     ServiceLimit(int limit) {
+        this(limit, Long.MAX_VALUE);
+    }
+
+    /** Also limits the bytes of the requests that are being served. */
+    ServiceLimit(int limit, long bytes) {
+        this.bytes = new ServedBytes(bytes);
         this.limit = limit;
         this.free = new Semaphore(limit);
     }
@@ -59,6 +67,7 @@ final class ServiceLimit implements ServerInterceptor {
     private final class Limited<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private final @Nullable InboundCall request;
         private final AtomicReference<Place> place = new AtomicReference<>(Place.NONE);
+        private final ServedBytes.Charge charge = bytes.open();
 
         Limited(ServerCall<Q, A> call, @Nullable InboundCall request) {
             super(call);
@@ -71,23 +80,35 @@ final class ServiceLimit implements ServerInterceptor {
                 if (free.tryAcquire()) {
                     place.set(Place.TAKEN);
                 } else {
-                    place.set(Place.REFUSED);
-                    super.close(
-                            Status.RESOURCE_EXHAUSTED.withDescription("too many requests for /"
-                                    + getMethodDescriptor().getServiceName() + ", exceeding concurrency limit (" + limit
-                                    + ")"),
-                            new Metadata());
+                    refuse("too many requests for /" + getMethodDescriptor().getServiceName()
+                            + ", exceeding concurrency limit (" + limit + ")");
                 }
             }
             if (place.get() == Place.TAKEN && request != null) {
-                request.serve();
+                if (isBroadcast() || charge.raiseTo(request.arrived())) {
+                    request.serve();
+                } else {
+                    leave();
+                    refuse(bytes.refusal());
+                }
             }
             return place.get() != Place.REFUSED;
+        }
+
+        /** An orderer passes each message on, and its streams stay open when they hold none. */
+        private boolean isBroadcast() {
+            return AtomicBroadcastGrpc.SERVICE_NAME.equals(getMethodDescriptor().getServiceName());
+        }
+
+        private void refuse(String why) {
+            place.set(Place.REFUSED);
+            super.close(Status.RESOURCE_EXHAUSTED.withDescription(why), new Metadata());
         }
 
         private void leave() {
             if (place.compareAndSet(Place.TAKEN, Place.LEFT)) {
                 free.release();
+                charge.close();
                 if (request != null) {
                     request.answered();
                 }

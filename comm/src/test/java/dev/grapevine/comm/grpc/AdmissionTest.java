@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -83,6 +84,28 @@ class AdmissionTest {
     void tellsAClientWhichLimitItsRequestExceeds() throws Exception {
         assertThat(server(USUAL).ask("x".repeat(3 * KIB * KIB)))
                 .contains("RESOURCE_EXHAUSTED", "has 3145728 bytes", "peer.limits.incompleteRequestBytes");
+    }
+
+    @Test
+    void refusesALargeRequestWhileOthersThatAreBeingServedFillTheirBudget() throws Exception {
+        GuardedServer server = server(new AdmissionLimits(100, 2L * GuardedServer.SERVED, KIB * KIB, KIB, LONG, LONG));
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .build();
+        opened.add(channel::shutdownNow);
+        ClientCall<ByteString, ByteString> call =
+                channel.newCall(GuardedServer.method(GuardedServer.UNLIMITED), CallOptions.DEFAULT);
+        call.start(new ClientCall.Listener<>() {}, new Metadata());
+        call.sendMessage(ByteString.copyFromUtf8(GuardedServer.WAIT + "x".repeat(GuardedServer.SERVED - 500 * KIB)));
+        var waiting = server.waiting.take();
+        String large = "x".repeat(600 * KIB);
+
+        assertThat(server.ask(large).replace("x".repeat(KIB), ""))
+                .contains("RESOURCE_EXHAUSTED", "requests being served may take " + GuardedServer.SERVED);
+        assertThat(server.ask("hello")).isEqualTo("hello");
+
+        waiting.close(Status.OK, new Metadata());
+        assertThat(server.ask(large)).hasSameSizeAs(large);
     }
 
     @Test

@@ -38,10 +38,16 @@ final class GuardedServer implements AutoCloseable {
     static final String UNARY = "/test.Echo/Unary";
     static final String STREAM = "/test.Echo/Stream";
 
+    /** The same service without a concurrency limit. */
+    static final String UNLIMITED = "/test.Many/Stream";
+
     static final int LARGEST = 6 << 20;
 
-    /** A request that is served until the test ends it. */
+    /** A request that begins with this is served until the test ends it. */
     static final String WAIT = "wait";
+
+    /** Requests that are being served may take so many bytes together. */
+    static final int SERVED = 10 << 20;
 
     /** A request for 300 KiB. */
     static final String MUCH = "much";
@@ -85,6 +91,9 @@ final class GuardedServer implements AutoCloseable {
                             return new ServerCall.Listener<>() {};
                         })
                         .build())
+                .addService(ServerServiceDefinition.builder("test.Many")
+                        .addMethod(method(UNLIMITED), this::serve)
+                        .build())
                 .addService(ServerInterceptors.intercept(
                         ServerServiceDefinition.builder("test.Echo")
                                 .addMethod(method(UNARY), this::serve)
@@ -96,6 +105,7 @@ final class GuardedServer implements AutoCloseable {
             admission.limitMessages(LARGEST);
             admission.spool(method(UNARY), spool, services);
         }
+        admission.limitServed(SERVED);
         admission.guard(builder, threads.server());
         server = builder.build().start();
     }
@@ -131,7 +141,7 @@ final class GuardedServer implements AutoCloseable {
             }
 
             private void answer() {
-                if (request.toStringUtf8().equals(WAIT)) {
+                if (request.toStringUtf8().startsWith(WAIT)) {
                     waiting.add(call);
                 } else {
                     call.sendHeaders(new Metadata());
