@@ -1,5 +1,6 @@
 package dev.grapevine.channel;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.NodePorts;
@@ -8,6 +9,7 @@ import dev.grapevine.gossip.Verifications;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Sha256;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -26,7 +28,8 @@ final class ChannelGate {
     private final Map<PkiId, Answer> answers = BoundedMap.ofLastUsed(MAX_PEERS);
     private long configurations;
 
-    private record Answer(ConnectionInfo link, boolean admitted) {}
+    /** An answer outlives its link, so it keeps only a digest of the handshake. */
+    private record Answer(ByteString handshake, boolean admitted) {}
 
     ChannelGate(GossipNode node, ChannelId channel) {
         this.ports = node.ports();
@@ -38,11 +41,15 @@ final class ChannelGate {
     void pass(ReceivedMessage received, Consumer<ReceivedMessage> handler) {
         ConnectionInfo link = received.sender();
         Answer known = answers.get(link.pkiId());
-        if (known != null && known.link().equals(link)) {
+        if (known != null && known.handshake().equals(digest(link))) {
             conclude(received, known.admitted(), handler);
         } else {
             ask(received, handler);
         }
+    }
+
+    private static ByteString digest(ConnectionInfo link) {
+        return Sha256.of(Sha256.of(link.authSignature()), link.authPayload());
     }
 
     private void ask(ReceivedMessage received, Consumer<ReceivedMessage> handler) {
@@ -54,7 +61,7 @@ final class ChannelGate {
                         .verifyByChannel(channel, link.identity(), link.authSignature(), link.authPayload()),
                 admitted -> {
                     if (askedUnder == configurations) {
-                        answers.put(link.pkiId(), new Answer(link, admitted));
+                        answers.put(link.pkiId(), new Answer(digest(link), admitted));
                     }
                     conclude(received, admitted, handler);
                 });

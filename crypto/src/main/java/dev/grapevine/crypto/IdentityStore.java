@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -38,16 +39,18 @@ public final class IdentityStore {
     private static final class Entry {
         private ValidIdentity identity;
         private Instant lastUse;
+        private final int places;
 
         Entry(ValidIdentity identity, Instant lastUse) {
             this.identity = identity;
+            this.places = Shares.places(identity.serialized().size());
             this.lastUse = lastUse;
         }
     }
 
     /**
      * @param self our own identity, which is never removed for non-use
-     * @param capacity how many identities are kept at most, in shares of the organisations; further ones are refused
+     * @param capacity the {@linkplain Shares#places places} for identities, which the organisations share; further identities are refused
      * @throws IllegalArgumentException if our own identity is not valid or has expired
      */
     public IdentityStore(MessageCrypto crypto, SigningIdentity self, int capacity, Instant now) {
@@ -73,12 +76,13 @@ public final class IdentityStore {
         Verdict<ValidIdentity> verdict = examine(pkiId, identity, now);
         if (verdict.isAccepted() && held == null) {
             MspId organisation = verdict.value().mspId();
-            if (!shares.hasRoomFor(organisation)) {
+            Entry entry = new Entry(verdict.value(), now);
+            if (!shares.hasRoomFor(organisation, entry.places)) {
                 return Verdict.rejected(
                         "too-many-identities", organisation + " has used up its quota of the identity table");
             }
-            shares.enter(organisation);
-            entries.put(pkiId, new Entry(verdict.value(), now));
+            shares.enter(organisation, entry.places);
+            entries.put(pkiId, entry);
         }
         return verdict;
     }
@@ -168,8 +172,8 @@ public final class IdentityStore {
                 .map(entry -> entry.identity.pkiId())
                 .toList();
         for (PkiId pkiId : removed) {
-            organisationOf(pkiId).ifPresent(shares::leave);
-            entries.remove(pkiId);
+            Entry entry = Objects.requireNonNull(entries.remove(pkiId));
+            shares.leave(entry.identity.mspId(), entry.places);
         }
         return removed;
     }

@@ -74,6 +74,19 @@ class IdentityStoreTest {
     }
 
     @Test
+    void chargesALargeIdentityForSeveralPlacesUntilItIsRemoved() {
+        SigningIdentity large = ModelledCrypto.identity(ORG1, "x".repeat(3_000));
+        assertThat(put(large).isAccepted()).isTrue();
+        assertThat(put(peer).isAccepted()).isFalse();
+
+        assertThat(store.purge(START.plus(HOUR).plusSeconds(1))).containsExactly(large.pkiId());
+
+        assertThat(put(ModelledCrypto.identity(ORG1, "x".repeat(5_000))).isAccepted())
+                .isFalse();
+        assertThat(put(large).isAccepted()).isTrue();
+    }
+
+    @Test
     void findsWhatItHolds() {
         put(peer);
         assertThat(store.get(peer.pkiId(), START).orElseThrow().serialized()).isEqualTo(peer.serialized());

@@ -5,6 +5,7 @@ import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.TagLegality;
 import dev.grapevine.proto.Timestamp;
@@ -111,6 +112,11 @@ record Alive(
     NetworkMember member(String knownInternalEndpoint) {
         String internal = internalEndpoint.isEmpty() ? knownInternalEndpoint : internalEndpoint;
         return new NetworkMember(pkiId, endpoint, internal, metadata, revision);
+    }
+
+    /** Returns the places that this message takes in the table of peers. */
+    int places() {
+        return Shares.places(message.size());
     }
 
     /** Whether both are the same signed statement, with or without the secret beside it. */

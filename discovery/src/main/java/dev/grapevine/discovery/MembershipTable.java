@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Every change of a peer's presence happens here.
  */
 final class MembershipTable {
-    /** Peers remembered at most, the forgotten included, in shares of the organisations; strangers beyond that are turned away. */
+    /** The places for alive messages, including those of forgotten peers. The organisations share them, and a message that finds no room is ignored. */
     static final int CAPACITY = 20_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipTable.class);
@@ -110,16 +110,16 @@ final class MembershipTable {
     boolean isNews(Alive message) {
         KnownPeer peer = peers.get(message.pkiId());
         return peer == null
-                ? hasRoomFor(message.pkiId())
-                : peer.isNews(time(message), ports.scheduler().wallNanos());
+                ? peers.size() < CAPACITY && hasRoom(ports.organisationOf(message.pkiId()), message.places())
+                : peer.isNews(time(message), ports.scheduler().wallNanos())
+                        && hasRoom(
+                                peer.organisation(),
+                                message.places() - peer.last().places());
     }
 
     /** A peer whose identity is not known yet is judged again when it is. */
-    private boolean hasRoomFor(PkiId newcomer) {
-        return peers.size() < CAPACITY
-                && ports.organisationOf(newcomer)
-                        .filter(of -> !shares.hasRoomFor(of))
-                        .isEmpty();
+    private boolean hasRoom(Optional<MspId> organisation, int more) {
+        return more <= 0 || organisation.isEmpty() || shares.hasRoomFor(organisation.get(), more);
     }
 
     /** Whether a message from somebody's list of the dead would be learned: only if we do not know the peer at all. */
@@ -153,12 +153,14 @@ final class MembershipTable {
         KnownPeer peer = peers.get(message.pkiId());
         if (peer == null) {
             Optional<MspId> organisation = ports.organisationOf(message.pkiId());
-            organisation.ifPresent(shares::enter);
+            organisation.ifPresent(of -> shares.enter(of, message.places()));
             peer = new KnownPeer(message, organisation, time(message), internalEndpoint, presence, wall, now);
             peers.put(message.pkiId(), peer);
             moved(peer, Presence.FORGOTTEN);
         } else {
             Presence before = peer.presence();
+            int more = message.places() - peer.last().places();
+            peer.organisation().ifPresent(of -> shares.enter(of, more));
             peer.take(message, time(message), presence, wall, now);
             moved(peer, before);
         }
@@ -204,7 +206,7 @@ final class MembershipTable {
                 .toList();
         for (KnownPeer peer : gone) {
             peers.remove(peer.pkiId());
-            peer.organisation().ifPresent(shares::leave);
+            peer.organisation().ifPresent(of -> shares.leave(of, peer.last().places()));
         }
     }
 

@@ -11,7 +11,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.ModelledCrypto;
+import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import java.time.Duration;
@@ -33,6 +35,25 @@ class IncomingMessageTest extends Addressee {
         assertThat(peer.sees(other)).isTrue();
         assertThat(peer.gossiped).extracting(SignedGossipMessage::wire).containsExactly(message.wire());
         assertThat(peer.meters.value("gossip_discovery_members", "alive")).isEqualTo(1);
+    }
+
+    @Test
+    void theLargeAliveMessagesOfOneOrganisationFillItsQuotaOfTheTable() {
+        ByteString metadata = ByteString.copyFrom(new byte[31_000]);
+        int fit = MembershipTable.CAPACITY / 2 / Shares.places(metadata.size());
+        SignedGossipMessage[] messages = new SignedGossipMessage[fit + 1];
+        for (int number = 0; number <= fit; number++) {
+            SigningIdentity member = ModelledCrypto.identity(other.identity.mspId(), "member" + number);
+            AliveMessage.Builder content = AliveMessages.content(
+                            member, new Timestamp(100, 1), "member" + number + ":7051")
+                    .setIdentity(member.serialized());
+            content.getMembershipBuilder().setMetadata(metadata);
+            messages[number] = AliveMessages.signed(content, member);
+        }
+
+        receive(messages);
+
+        assertThat(peer.meters.value("gossip_discovery_members", "alive")).isEqualTo(fit);
     }
 
     @Test

@@ -63,7 +63,7 @@ final class TestPeer {
         this.identity = counting(ModelledCrypto.identity(organisation, name));
         this.crypto = new ModelledCrypto(organisation)
                 .join(TestNetwork.CHANNEL, TestNetwork.ORG1, TestNetwork.ORG2, TestNetwork.ORG3);
-        this.identities = new IdentityStore(counting(crypto), identity, 1000, loop.wallTime());
+        this.identities = new IdentityStore(counting(crypto), identity, 2000, loop.wallTime());
         this.comm = new TestComm(network, this);
         if (former != null) {
             incarnations = former.incarnations;

@@ -5,9 +5,11 @@ import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.proto.time.Call;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 
@@ -16,9 +18,14 @@ final class Entitlements {
     /** Pairs of a policy and an identity; with more, all are forgotten. */
     private static final int MAX_KNOWN = 100_000;
 
+    /** The answers retain identities that the identity table has dropped. This is more than that table can hold. */
+    private static final long MAX_IDENTITY_BYTES = 40L << 20;
+
     private final PrivateDataContext context;
     private final Runnable onKnown;
     private final Map<SignaturePolicyEnvelope, Map<ByteString, Boolean>> known = new HashMap<>();
+    private final Set<ByteString> retained = new HashSet<>();
+    private long retainedBytes;
     private int size;
     private int generation;
     private boolean checking;
@@ -52,10 +59,12 @@ final class Entitlements {
                 (answers, failure) -> {
                     checking = false;
                     if (answers != null && asked == generation) {
-                        if (size > MAX_KNOWN) {
+                        if (size > MAX_KNOWN || retainedBytes > MAX_IDENTITY_BYTES) {
                             forget();
                         }
                         size += answers.size();
+                        answers.keySet()
+                                .forEach(identity -> retainedBytes += retained.add(identity) ? identity.size() : 0);
                         known.computeIfAbsent(policy, first -> new HashMap<>()).putAll(answers);
                     }
                     if (answers != null) {
@@ -76,6 +85,8 @@ final class Entitlements {
     /** The channel's configuration has changed, and the answers may have changed with it. */
     void forget() {
         known.clear();
+        retained.clear();
+        retainedBytes = 0;
         size = 0;
         generation++;
     }

@@ -28,7 +28,8 @@ public final class PkiId implements Comparable<PkiId> {
         if (bytes.isEmpty()) {
             throw new IllegalArgumentException("a PKI-ID must not be empty");
         }
-        this.bytes = bytes;
+        // Tables of peers must not retain the frame that an ID came in.
+        this.bytes = ByteString.copyFrom(bytes.asReadOnlyByteBuffer());
         this.first = word(bytes, 0);
         this.second = word(bytes, 1);
         this.third = word(bytes, 2);

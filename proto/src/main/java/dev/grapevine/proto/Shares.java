@@ -10,6 +10,9 @@ import java.util.Map;
  * @param <K> what names each of them: an organisation, a member
  */
 public final class Shares<K> {
+    /** One place of a table holds the identity or the alive message of an ordinary peer. */
+    private static final int BYTES_OF_PLACE = 2048;
+
     private final long capacity;
     private final Map<K, Long> taken = new HashMap<>();
     private long all;
@@ -19,10 +22,20 @@ public final class Shares<K> {
         this.capacity = capacity;
     }
 
+    /** Returns the places that an entry of so many bytes takes in a table, so that the table is bounded in bytes too. */
+    public static int places(int bytes) {
+        return 1 + (bytes - 1) / BYTES_OF_PLACE;
+    }
+
     /** Whether somebody may have more. */
     public boolean hasRoomFor(K one) {
+        return hasRoomFor(one, 1);
+    }
+
+    /** Whether somebody may have so much more. */
+    public boolean hasRoomFor(K one, long more) {
         long own = taken.getOrDefault(one, 0L);
-        return 2 * (own + 1) <= capacity - (all - own);
+        return 2 * (own + more) <= capacity - (all - own);
     }
 
     public void enter(K one) {
