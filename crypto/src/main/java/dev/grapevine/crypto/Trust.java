@@ -5,13 +5,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.cache.DigestCache;
 import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,16 +21,13 @@ import org.jspecify.annotations.Nullable;
 final class Trust {
     private static final String REVOKED = "revoked-identity";
 
-    /** Some 5 KB each. */
-    private static final int REMEMBERED = 4_000;
-
     private final Msp local;
     private final SortedMap<ChannelId, TrustedChannel> channels;
     /**
      * Identities that have been found valid, by their serialised form, so that checking a message costs one signature verification and no
      * certificate parsing.
      */
-    private final Map<ByteString, Identity> valid = Collections.synchronizedMap(BoundedMap.ofLastUsed(REMEMBERED));
+    private final DigestCache<Identity> valid = new DigestCache<>();
 
     /** @param configBlock number of the block that holds {@code config} */
     record TrustedChannel(ChannelConfig config, long configBlock) {}
@@ -85,7 +81,7 @@ final class Trust {
             return Verdict.accepted(known);
         }
         Verdict<Identity> verdict = judge(serialized);
-        verdict.accepted().ifPresent(identity -> valid.put(serialized, identity));
+        verdict.accepted().ifPresent(identity -> identity.cacheIn(valid, serialized, identity));
         return verdict;
     }
 

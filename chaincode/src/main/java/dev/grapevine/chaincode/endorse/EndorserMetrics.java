@@ -2,22 +2,16 @@ package dev.grapevine.chaincode.endorse;
 
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.cache.LabelLimit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 
 /** Fabric's metrics of the endorser. Safe from any thread. */
 public final class EndorserMetrics {
-    /** Clients can name any chaincode, so names beyond so many share one label. */
-    private static final int MAX_NAMES = 500;
-
-    private static final int MAX_NAME_LENGTH = 250;
-
     private final Meters meters;
-    private final Set<List<String>> known = ConcurrentHashMap.newKeySet();
+    private final LabelLimit names = new LabelLimit();
 
     public EndorserMetrics(Meters meters) {
         this.meters = meters;
@@ -75,11 +69,8 @@ public final class EndorserMetrics {
     }
 
     private String[] labels(UnpackedProposal proposal, String... more) {
-        List<String> named = List.of("channel", proposal.channel(), "chaincode", proposal.chaincode());
-        boolean fits = known.contains(named)
-                || (known.size() < MAX_NAMES && proposal.chaincode().length() <= MAX_NAME_LENGTH && known.add(named));
-        List<String> labels =
-                new ArrayList<>(fits ? named : List.of("channel", proposal.channel(), "chaincode", "(other)"));
+        List<String> labels = new ArrayList<>(List.of(
+                "channel", proposal.channel(), "chaincode", names.label(proposal.channel(), proposal.chaincode())));
         labels.addAll(List.of(more));
         return labels.toArray(String[]::new);
     }

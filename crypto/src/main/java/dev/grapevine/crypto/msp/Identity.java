@@ -10,6 +10,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.cache.DigestCache;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * never changes.
  */
 public final class Identity {
+    /** Anyone can pad a certificate, so larger identities are judged anew each time. */
+    private static final int MAX_CACHED_BYTES = 16 * 1024;
+
+    /** The parsed certificate and its key take several times as much memory as the serialised identity. */
+    private static final int MEMORY_PER_BYTE = 8;
+
     private final Msp msp;
     private final PkiId pkiId;
     private final ByteString serialized;
@@ -38,7 +45,8 @@ public final class Identity {
             throws RefusedException {
         this.msp = msp;
         this.pkiId = pkiId;
-        this.serialized = serialized;
+        // A cached identity must not retain the request or the block that it came in.
+        this.serialized = isCacheable(serialized) ? ByteString.copyFrom(serialized.asReadOnlyByteBuffer()) : serialized;
         this.certificate = certificate;
         this.rules = rules;
         this.verifier = msp.verifier(certificate);
@@ -77,6 +85,17 @@ public final class Identity {
                         .isPresent();
         if (!canonical) {
             throw new RefusedException("malformed-identity", "the certificate's signature is not canonically encoded");
+        }
+    }
+
+    private static boolean isCacheable(ByteString serialized) {
+        return serialized.size() <= MAX_CACHED_BYTES;
+    }
+
+    /** Caches a result that retains this identity, unless the identity is too large. */
+    public <V> void cacheIn(DigestCache<V> cache, ByteString input, V result) {
+        if (isCacheable(serialized)) {
+            cache.put(input, result, (long) MEMORY_PER_BYTE * serialized.size());
         }
     }
 

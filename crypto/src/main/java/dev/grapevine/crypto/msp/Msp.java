@@ -8,16 +8,14 @@ import dev.grapevine.crypto.sign.Ed25519Verifier;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.KnownSignatures;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.cache.DigestCache;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
@@ -28,8 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The membership service provider of one organisation: who its members are, according to one configuration. Immutable and
- * safe from any thread; the identities seen last are remembered with what was found out about them (at most
- * {@value #CACHED}).
+ * safe from any thread; identities are cached with what was found out about them.
  */
 public final class Msp {
     /** The reason to refuse an identity that says to be of another organisation than this MSP's. */
@@ -39,12 +36,6 @@ public final class Msp {
 
     /** The only kind of MSP peers have; the other (Idemix) is for clients. */
     private static final int X509_TYPE = 0;
-
-    /** Fabric keeps 100 identities; a peer of a big network meets more, and one takes only some kilobytes. */
-    static final int CACHED = 1_000;
-
-    /** Anyone can make an identity that is read without a chain, so larger ones are not kept. */
-    private static final int MAX_CACHED_BYTES = 16 * 1024;
 
     private final MspId id;
     private final Authorities authorities;
@@ -56,7 +47,7 @@ public final class Msp {
     private final Optional<HashFamily> hashes;
     private final IdentifierHash identifiers;
     private final SignatureProvider provider;
-    private final Map<ByteString, Identity> cache = Collections.synchronizedMap(BoundedMap.ofLastUsed(CACHED));
+    private final DigestCache<Identity> cache = new DigestCache<>();
 
     private Msp(FabricMSPConfig config, MspVersion version, SignatureProvider provider) throws RefusedException {
         this.id = new MspId(config.getName());
@@ -164,9 +155,7 @@ public final class Msp {
     private Identity identity(PkiId pkiId, ByteString bytes, Certificate certificate) throws RefusedException {
         certificate.demandKnownKey();
         Identity identity = new Identity(this, pkiId, bytes, authorities.sanitise(certificate), rules);
-        if (bytes.size() <= MAX_CACHED_BYTES) {
-            cache.put(bytes, identity);
-        }
+        identity.cacheIn(cache, bytes, identity);
         return identity;
     }
 

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.commit;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.cache.LabelLimit;
 import java.util.Set;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
@@ -19,6 +20,9 @@ final class TransactionCounts {
 
     private final ChannelId channel;
     private final Meters meters;
+
+    /** Validation accepts any version that an endorser states. */
+    private final LabelLimit versions = new LabelLimit();
 
     TransactionCounts(ChannelId channel, Meters meters) {
         this.channel = channel;
@@ -38,7 +42,7 @@ final class TransactionCounts {
         }
         String chaincode =
                 kind.chaincode().toStringUtf8() + ":" + kind.version().toStringUtf8();
-        return counter("ENDORSER_TRANSACTION", chaincode, kind.code());
+        return counter("ENDORSER_TRANSACTION", versions.label(channel.name(), chaincode), kind.code());
     }
 
     private Meters.Counter counter(String type, String chaincode, TxValidationCode code) {

@@ -5,6 +5,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.WorldState;
+import dev.grapevine.proto.cache.DigestCache;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,6 @@ import org.hyperledger.fabric.protos.common.MSPPrincipal;
  * once and cached until the state {@linkplain #forget changes}. One thread at a time.
  */
 public final class Definitions {
-    /** Definitions that are remembered, those of undefined names included. With more, all are forgotten and the next ones kept. */
-    private static final int MAX_REMEMBERED = 10_000;
-
     /** The validation that comes with Fabric. Others are programs that each peer's operator adds. */
     private static final ByteString BUILT_IN_PLUGIN = ByteString.copyFromUtf8("vscc");
 
@@ -26,7 +24,12 @@ public final class Definitions {
 
     private final StoredDefinitions stored;
     private final BuiltInPolicies builtIn;
-    private final Map<ByteString, Optional<Definition>> remembered = new HashMap<>();
+
+    /** Only the channel's organisations can add to the defined chaincodes. */
+    private final Map<ByteString, Definition> defined = new HashMap<>();
+
+    /** Any client can make up names. */
+    private DigestCache<Boolean> undefined = new DigestCache<>();
 
     public Definitions(WorldState state, ChannelConfig config) {
         this.stored = StoredDefinitions.in(state);
@@ -40,7 +43,8 @@ public final class Definitions {
 
     /** To be called when a committed block has changed keys of such a space. */
     public void forget() {
-        remembered.clear();
+        defined.clear();
+        undefined = new DigestCache<>();
     }
 
     /**
@@ -128,17 +132,16 @@ public final class Definitions {
      * @throws UndecidableException if it cannot be read
      */
     public Optional<Definition> find(ByteString chaincode) {
-        Optional<Definition> known = remembered.get(chaincode);
-        if (known != null) {
-            return known;
+        Definition known = defined.get(chaincode);
+        if (known != null || undefined.get(chaincode) != null) {
+            return Optional.ofNullable(known);
         }
         Optional<Definition> found = chaincode.equals(DefinitionKeys.SPACE.namespace())
                 ? Optional.of(new Definition("1", BUILT_IN_PLUGIN, builtIn.ofLifecycle(), false, Map.of()))
                 : stored.find(chaincode);
-        if (remembered.size() >= MAX_REMEMBERED) {
-            remembered.clear();
-        }
-        remembered.put(ByteString.copyFrom(chaincode.toByteArray()), found);
+        found.ifPresentOrElse(
+                definition -> defined.put(ByteString.copyFrom(chaincode.toByteArray()), definition),
+                () -> undefined.put(chaincode, true, 0));
         return found;
     }
 }

@@ -8,12 +8,14 @@ import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.SpaceKey;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataEntry;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWrite;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
@@ -31,9 +33,7 @@ public final class EndorsementCheck {
     private final WorldState state;
     private final Definitions definitions;
     private final EndorsementPolicies policies;
-    private final Set<Key> withChangedPolicy = new HashSet<>();
-
-    private record Key(Space space, ByteString key) {}
+    private final Set<SpaceKey> withChangedPolicy = new HashSet<>();
 
     public EndorsementCheck(WorldState state, Definitions definitions, EndorsementPolicies policies) {
         this.state = state;
@@ -50,24 +50,25 @@ public final class EndorsementCheck {
         Optional<Namespace> invoked = invocation.changes().namespaces().stream()
                 .filter(namespace -> namespace.name().equals(invocation.chaincode()))
                 .findFirst();
-        TxValidationCode code = judge(invocation.chaincode(), invoked, endorsers);
+        Predicate<ByteString> endorsed = policies.satisfiedBy(endorsers);
+        TxValidationCode code = judge(invocation.chaincode(), invoked, endorsed);
         for (Namespace namespace : invocation.changes().namespaces()) {
             if (code != TxValidationCode.VALID) {
                 break;
             }
             if (namespace.isWritten() && !namespace.name().equals(invocation.chaincode())) {
-                code = judge(namespace.name(), Optional.of(namespace), endorsers);
+                code = judge(namespace.name(), Optional.of(namespace), endorsed);
             }
         }
         return code;
     }
 
-    private TxValidationCode judge(ByteString chaincode, Optional<Namespace> changes, List<Signer> endorsers) {
+    private TxValidationCode judge(ByteString chaincode, Optional<Namespace> changes, Predicate<ByteString> endorsed) {
         Optional<ByteString> policy = definitions.policy(chaincode);
         if (policy.isEmpty()) {
             return TxValidationCode.INVALID_CHAINCODE;
         }
-        if (!new Evaluation(policy.get(), endorsers).isSatisfied(changes)) {
+        if (!new Evaluation(policy.get(), endorsed).isSatisfied(changes)) {
             return TxValidationCode.ENDORSEMENT_POLICY_FAILURE;
         }
         changes.ifPresent(this::noteChangedPolicies);
@@ -81,7 +82,7 @@ public final class EndorsementCheck {
 
     private void noteChangedPolicies(KeyAccess access) {
         for (KeyAccess.MetadataWrite write : access.metadataWrites()) {
-            withChangedPolicy.add(new Key(access.space(), write.key()));
+            withChangedPolicy.add(new SpaceKey(access.space(), write.key()));
         }
     }
 
@@ -108,21 +109,21 @@ public final class EndorsementCheck {
     /** The evaluation of one transaction's changes to one chaincode. */
     private final class Evaluation {
         private final ByteString chaincodePolicy;
-        private final List<Signer> endorsers;
+        private final Predicate<ByteString> endorsed;
         /** Spaces whose policy has been satisfied; the public one stands for the chaincode's policy. */
         private final Set<ByteString> satisfied = new HashSet<>();
 
         private boolean anySatisfied;
 
-        Evaluation(ByteString chaincodePolicy, List<Signer> endorsers) {
+        Evaluation(ByteString chaincodePolicy, Predicate<ByteString> endorsed) {
             this.chaincodePolicy = chaincodePolicy;
-            this.endorsers = endorsers;
+            this.endorsed = endorsed;
         }
 
         /** A transaction that changes only keys with policies of their own need not satisfy that of the chaincode. */
         boolean isSatisfied(Optional<Namespace> changes) {
             return (changes.isEmpty() || areWritesAllowed(changes.get()))
-                    && (anySatisfied || policies.isSatisfied(chaincodePolicy, endorsers));
+                    && (anySatisfied || endorsed.test(chaincodePolicy));
         }
 
         private boolean areWritesAllowed(Namespace changes) {
@@ -141,15 +142,14 @@ public final class EndorsementCheck {
         }
 
         private boolean isAllowed(Space space, ByteString key) {
-            if (!withChangedPolicy.isEmpty() && withChangedPolicy.contains(new Key(space, key))) {
+            if (!withChangedPolicy.isEmpty() && withChangedPolicy.contains(new SpaceKey(space, key))) {
                 return false;
             }
             ByteString own = keyPolicy(space, key);
             if (own.isEmpty()) {
                 return satisfiesSpace(space);
             }
-            anySatisfied = policies.isSatisfied(
-                    Fields.serialise(ApplicationPolicy.SIGNATURE_POLICY_FIELD_NUMBER, own), endorsers);
+            anySatisfied = endorsed.test(Fields.serialise(ApplicationPolicy.SIGNATURE_POLICY_FIELD_NUMBER, own));
             return anySatisfied;
         }
 
@@ -172,7 +172,7 @@ public final class EndorsementCheck {
         }
 
         private boolean satisfies(ByteString what, ByteString policy) {
-            if (!satisfied.contains(what) && policies.isSatisfied(policy, endorsers)) {
+            if (!satisfied.contains(what) && endorsed.test(policy)) {
                 satisfied.add(what);
                 anySatisfied = true;
             }

@@ -7,10 +7,11 @@ import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.ledger.form.DeepStack;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
-import java.util.HashMap;
+import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.cache.DigestCache;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
 
 /**
@@ -18,15 +19,10 @@ import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
  * of the endorsers, so each policy is evaluated once for each ordered list of them. One thread at a time.
  */
 public final class EndorsementPolicies {
-    /** Outcomes that are remembered. With more, all are forgotten and the next ones kept. */
-    private static final int MAX_REMEMBERED = 10_000;
-
     private static final MessageType APPLICATION_POLICY = MessageType.of(ApplicationPolicy.getDescriptor());
 
     private final PolicyTree channel;
-    private final Map<Question, Boolean> remembered = new HashMap<>();
-
-    private record Question(ByteString policy, List<Signer> endorsers) {}
+    private final DigestCache<Boolean> outcomes = new DigestCache<>();
 
     /** @param channel the policies of the configuration, to which others refer by name */
     public EndorsementPolicies(PolicyTree channel) {
@@ -39,22 +35,26 @@ public final class EndorsementPolicies {
      * @param policy a serialised protos.ApplicationPolicy
      */
     public boolean isSatisfied(ByteString policy, List<Signer> endorsers) {
-        Question question = new Question(policy, endorsers);
-        Boolean known = remembered.get(question);
-        if (known != null) {
-            return known;
-        }
-        boolean outcome = DeepStack.call(policy.size(), () -> evaluate(question));
-        if (remembered.size() >= MAX_REMEMBERED) {
-            remembered.clear();
-        }
-        remembered.put(new Question(ByteString.copyFrom(policy.toByteArray()), List.copyOf(endorsers)), outcome);
-        return outcome;
+        return satisfiedBy(endorsers).test(policy);
     }
 
-    private boolean evaluate(Question question) {
-        return compile(question.policy())
-                .filter(policy -> policy.evaluate(question.endorsers()).isEmpty())
+    /** Returns a test of many policies that goes through the endorsers only for a policy that is new to them. */
+    Predicate<ByteString> satisfiedBy(List<Signer> endorsers) {
+        ByteString digest = Sha256.of(endorsers.stream().map(Signer::digest).toList());
+        return policy -> {
+            ByteString question = digest.concat(policy);
+            Boolean outcome = outcomes.get(question);
+            if (outcome == null) {
+                outcome = DeepStack.call(policy.size(), () -> evaluate(policy, endorsers));
+                outcomes.put(question, outcome, 0);
+            }
+            return outcome;
+        };
+    }
+
+    private boolean evaluate(ByteString policy, List<Signer> endorsers) {
+        return compile(policy)
+                .filter(compiled -> compiled.evaluate(endorsers).isEmpty())
                 .isPresent();
     }
 

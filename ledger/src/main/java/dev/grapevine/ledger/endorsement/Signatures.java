@@ -7,50 +7,39 @@ import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.cache.CacheBudget;
+import dev.grapevine.proto.cache.DigestCache;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Checks signatures under one configuration of a channel. Each identity is evaluated once; a new configuration needs a new object.
+ * Checks signatures under one configuration of a channel. Identities are cached, so a new configuration needs a new object.
  * Safe from any thread.
  */
 public final class Signatures {
-    /** Identities that are remembered, those that were refused included. With more, a new one replaces an arbitrary other. */
-    private static final int MAX_REMEMBERED = 10_000;
-
     private static final MessageType IDENTITY = MessageType.of(SerializedIdentity.getDescriptor());
 
     private final Msps msps;
 
-    /** By the digest of the serialised identity, which is quicker to compute than its hash code, and which nobody can make collide. */
-    private final Map<ByteString, Optional<Signer>> remembered = new ConcurrentHashMap<>();
-
-    /** The keys of {@link #remembered}. Forgetting the eldest, or all, would leave no hits if more clients than this take turns. */
-    private final AtomicReferenceArray<@Nullable ByteString> places;
-
-    private final AtomicInteger taken = new AtomicInteger();
+    /** The signers by their serialised identities; empty for an identity that was refused. */
+    private final DigestCache<Optional<Signer>> cache;
 
     private record Claim(Signer signer, BooleanSupplier isGood) {}
 
     public Signatures(Msps msps) {
-        this(msps, MAX_REMEMBERED);
+        this(msps, CacheBudget.PROCESS);
     }
 
-    Signatures(Msps msps, int capacity) {
+    Signatures(Msps msps, CacheBudget budget) {
         this.msps = msps;
-        this.places = new AtomicReferenceArray<>(capacity);
+        this.cache = new DigestCache<>(budget);
     }
 
     /** Adds a signature to a batch. The result says whether it is the signature of a valid member of the channel. */
@@ -83,39 +72,24 @@ public final class Signatures {
                             seen.add(signer) ? signer.hasSigned(signed, batch) : () -> signer.hasSigned(signed))));
         }
         return () -> {
-            List<Signer> signers = new ArrayList<>(claims.size());
+            Set<Signer> signers = new LinkedHashSet<>();
             for (Claim claim : claims) {
                 if (!signers.contains(claim.signer()) && claim.isGood().getAsBoolean()) {
                     signers.add(claim.signer());
                 }
             }
-            return signers;
+            return List.copyOf(signers);
         };
     }
 
     private Optional<Signer> signer(ByteString serialized) {
-        ByteString digest = Sha256.of(serialized);
-        Optional<Signer> known = remembered.get(digest);
+        Optional<Signer> known = cache.get(serialized);
         if (known != null) {
             return known;
         }
-        // The signer must not hold on to the block that its certificate came in.
-        ByteString copy = ByteString.copyFrom(serialized.toByteArray());
-        Optional<Signer> signer = deserialize(copy);
-        if (remembered.putIfAbsent(digest, signer) == null) {
-            makeRoomFor(digest);
-        }
+        Optional<Signer> signer = deserialize(serialized);
+        signer.ifPresentOrElse(read -> read.cacheIn(cache, serialized), () -> cache.put(serialized, signer, 0));
         return signer;
-    }
-
-    private void makeRoomFor(ByteString digest) {
-        int capacity = places.length();
-        int free = taken.getAndUpdate(count -> Math.min(count + 1, capacity));
-        int place = free < capacity ? free : Math.floorMod(digest.hashCode(), capacity);
-        ByteString replaced = places.getAndSet(place, digest);
-        if (replaced != null) {
-            remembered.remove(replaced);
-        }
     }
 
     private Optional<Signer> deserialize(ByteString serialized) {

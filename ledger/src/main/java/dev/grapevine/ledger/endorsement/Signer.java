@@ -8,6 +8,9 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.cache.DigestCache;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
@@ -19,18 +22,36 @@ public final class Signer implements Signatory {
     private final @Nullable Identity identity;
 
     private final MspId mspId;
-    private final ByteString certificate;
+    private final ByteString digest;
 
     Signer(Identity identity) {
         this.identity = identity;
         this.mspId = identity.mspId();
-        this.certificate = identity.identifier();
+        this.digest = digest(mspId, identity.identifier());
     }
 
     private Signer(MspId idemix) {
         this.identity = null;
         this.mspId = idemix;
-        this.certificate = ByteString.EMPTY;
+        this.digest = digest(idemix, ByteString.EMPTY);
+    }
+
+    private static ByteString digest(MspId mspId, ByteString certificate) {
+        return Sha256.of(Sha256.of(certificate), ByteString.copyFromUtf8(mspId.name()));
+    }
+
+    /** Returns a digest that equal signers have in common. */
+    ByteString digest() {
+        return digest;
+    }
+
+    /** Caches this signer for a serialised identity, unless its certificate is too large. */
+    void cacheIn(DigestCache<Optional<Signer>> cache, ByteString serialized) {
+        if (identity == null) {
+            cache.put(serialized, Optional.of(this), digest.size());
+        } else {
+            identity.cacheIn(cache, serialized, Optional.of(this));
+        }
     }
 
     /** Stands for every identity that names an Idemix MSP. */
@@ -74,12 +95,12 @@ public final class Signer implements Signatory {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Signer that && certificate.equals(that.certificate) && mspId.equals(that.mspId);
+        return other instanceof Signer that && digest.equals(that.digest);
     }
 
     @Override
     public int hashCode() {
-        return certificate.hashCode();
+        return digest.hashCode();
     }
 
     @Override

@@ -7,12 +7,15 @@ import static dev.grapevine.ledger.HandmadeChannel.PEER2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.proto.cache.CacheBudget;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.junit.jupiter.api.Test;
 
 /** An identity that is still remembered yields the very same signer again. */
@@ -24,7 +27,7 @@ class SignaturesTest {
             .map(member -> new SignedData(member.serialized(), MESSAGE, member.sign(MESSAGE)))
             .toList();
     private final Signatures signatures =
-            new Signatures(new HandmadeChannel().config().msps(), CAPACITY);
+            new Signatures(new HandmadeChannel().config().msps(), new CacheBudget(200L * CAPACITY));
 
     private List<Signer> signers(List<SignedData> signed) {
         return signatures.signers(signed, new SignatureBatch()).get();
@@ -45,12 +48,26 @@ class SignaturesTest {
     }
 
     @Test
-    void oneIdentityTooManyLeavesMostOthersRemembered() {
+    void aFewIdentitiesTooManyLeaveMostOthersRemembered() {
         List<Signer> first = signers(four);
 
-        meetStrangers(CAPACITY - four.size() + 1);
+        meetStrangers(CAPACITY - 120);
 
         assertThat(stillRemembered(first)).isPositive();
+    }
+
+    @Test
+    void aPaddedIdentityIsJudgedWithoutBeingRemembered() throws InvalidProtocolBufferException {
+        SerializedIdentity.Builder identity = SerializedIdentity.parseFrom(PEER1.serialized()).toBuilder();
+        identity.setIdBytes(identity.getIdBytes().concat(ByteString.copyFromUtf8("x".repeat(20_000))));
+        List<SignedData> padded =
+                List.of(new SignedData(identity.build().toByteString(), MESSAGE, PEER1.sign(MESSAGE)));
+
+        Signer first = signers(padded).get(0);
+
+        assertThat(first)
+                .isEqualTo(signers(four).get(0))
+                .isNotSameAs(signers(padded).get(0));
     }
 
     @Test

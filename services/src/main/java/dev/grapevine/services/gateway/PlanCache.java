@@ -1,6 +1,8 @@
 package dev.grapevine.services.gateway;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
@@ -25,7 +27,8 @@ final class PlanCache {
     private final Clock clock;
     private final Map<Question, Answer> kept = new ConcurrentHashMap<>();
 
-    private record Question(ChannelId channel, long height, ChaincodeInterest interest) {}
+    /** The interest may be as large as an endorser's response, so only its digest is kept. */
+    private record Question(ChannelId channel, long height, ByteString interest) {}
 
     private record Answer(Verdict<EndorsementPlan> plan, Instant time) {}
 
@@ -35,7 +38,8 @@ final class PlanCache {
     }
 
     Verdict<EndorsementPlan> plan(ServedChannel channel, List<VisiblePeer> peers, ChaincodeInterest interest) {
-        Question question = new Question(channel.id(), channel.ledger().settledHeight(), interest);
+        Question question =
+                new Question(channel.id(), channel.ledger().settledHeight(), Sha256.of(interest.toByteString()));
         Answer known = kept.get(question);
         Instant now = clock.instant();
         if (known != null && now.isBefore(known.time().plus(MEMORY))) {
