@@ -6,6 +6,7 @@ import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.peer.config.RetentionSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.PruneRequest;
 import dev.grapevine.proto.admin.PruneResult;
@@ -57,7 +58,7 @@ final class PeerPruning {
                         new IllegalArgumentException("this node is not in channel '" + request.getChannel() + "'"))
                 .ledger();
         long below = below(request, ledger.chain().height());
-        Optional<Path> archive = archive(request.getArchive());
+        Optional<Path> archive = archive(request.getArchive(), ledger.channel());
         Pruner pruner = ledger.pruner().orElseThrow();
         PruneSummary summary =
                 request.getDryRun() ? pruner.dryRun(below, progress) : pruner.prune(below, archive, progress);
@@ -85,34 +86,33 @@ final class PeerPruning {
     }
 
     /** A configured archive also takes the blocks that an administrator prunes, since it would otherwise have a gap. */
-    private Optional<Path> archive(String given) {
-        if (given.isEmpty()) {
-            return retention.archive().map(this::unlessManaged);
+    private Optional<Path> archive(String given, ChannelId channel) throws IOException {
+        Optional<Path> archive = retention.archive();
+        if (!given.isEmpty()) {
+            Path wanted = Path.of(given);
+            if (!wanted.isAbsolute()) {
+                throw new IllegalArgumentException("the archive '" + given + "' is not an absolute path on the peer");
+            }
+            if (archive.isPresent() && !PrivateFiles.realPath(wanted).equals(PrivateFiles.realPath(archive.get()))) {
+                throw new IllegalArgumentException(
+                        "ledger.retention.archiveDir is set, and that archive would have a gap; omit --archive");
+            }
+            archive = Optional.of(wanted.normalize());
         }
-        if (!Path.of(given).isAbsolute()) {
-            throw new IllegalArgumentException("the archive '" + given + "' is not an absolute path on the peer");
-        }
-        Path wanted = Path.of(given).normalize();
-        if (retention
-                .archive()
-                .filter(configured -> !wanted.equals(absolute(configured)))
-                .isPresent()) {
-            throw new IllegalArgumentException(
-                    "ledger.retention.archiveDir is set, and that archive would have a gap; omit --archive");
-        }
-        return Optional.of(unlessManaged(wanted));
-    }
-
-    private Path unlessManaged(Path archive) {
-        if (managed.stream().map(PeerPruning::absolute).anyMatch(absolute(archive)::startsWith)) {
-            throw new IllegalArgumentException("the archive " + archive
-                    + " is inside the directory of the ledgers or snapshots, where the peer deletes files");
+        if (archive.isPresent()) {
+            requireUnmanaged(archive.get(), channel);
         }
         return archive;
     }
 
-    private static Path absolute(Path path) {
-        return path.toAbsolutePath().normalize();
+    private void requireUnmanaged(Path archive, ChannelId channel) throws IOException {
+        Path real = PrivateFiles.realPath(archive.resolve(channel.name()));
+        for (Path directory : managed) {
+            if (real.startsWith(PrivateFiles.realPath(directory))) {
+                throw new IllegalArgumentException("the archive " + archive
+                        + " is inside the directory of the ledgers or snapshots, where the peer deletes files");
+            }
+        }
     }
 
     /** Starts to apply the retention to all channels, unless it is off or being applied. Does not block. */
@@ -134,7 +134,7 @@ final class PeerPruning {
             return;
         }
         try {
-            channel.ledger().pruner().orElseThrow().prune(below, archive(""), Progress.NONE);
+            channel.ledger().pruner().orElseThrow().prune(below, archive("", channel.id()), Progress.NONE);
             failures.remove(channel.id());
         } catch (IOException | RuntimeException e) {
             String reason = Printable.reason(e);

@@ -12,6 +12,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +55,7 @@ class PruneCommandTest {
     }
 
     @Test
-    void anAdministratorPrunesIntoAnArchiveThatReplays() {
+    void anAdministratorPrunesIntoAnArchiveThatReplays() throws IOException {
         RecordedNetwork.unpack("go-peer/crypto.zip", folder);
         RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
         String archive = " --archive " + folder.resolve("archive");
@@ -69,7 +70,8 @@ class PruneCommandTest {
                 assertThat(run("Admin", "ledger prune --below 31").err()).contains("is 30 and is never pruned");
                 assertThat(run("Admin", "ledger prune --keep 1 --archive here").err())
                         .contains("not an absolute path");
-                assertThat(run("Admin", "ledger prune --keep 1 --archive " + folder.resolve("data/ledgers/_old"))
+                Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("data/ledgers"));
+                assertThat(run("Admin", "ledger prune --keep 1 --archive " + link.resolve("_old"))
                                 .err())
                         .contains("where the peer deletes files");
 

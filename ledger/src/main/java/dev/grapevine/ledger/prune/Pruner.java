@@ -4,11 +4,13 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.ManualCompaction;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.statedb.DetachedHistory;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ToLongFunction;
 import org.hyperledger.fabric.protos.common.Block;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +44,7 @@ public final class Pruner implements AutoCloseable {
     private final @Nullable ChannelPrivateData privateData;
     private final Runnable onPruned;
     private final ManualCompaction compaction;
+    private final Footprint footprint;
     private final Lock turn = new ReentrantLock();
 
     /**
@@ -62,11 +66,12 @@ public final class Pruner implements AutoCloseable {
         this.privateData = privateData;
         this.onPruned = onPruned;
         this.compaction = new ManualCompaction(store);
+        this.footprint = new Footprint(store);
     }
 
     /** Reads the blocks that {@link #prune} would remove, and changes nothing. */
     public PruneSummary dryRun(long below, Progress progress) throws IOException {
-        return inTurn(below, () -> new Pass(below, progress).run(slice -> {}));
+        return inTurn(below, () -> new Pass(chain.first(), below, progress).run(Long.MAX_VALUE, slice -> {}));
     }
 
     /**
@@ -76,17 +81,22 @@ public final class Pruner implements AutoCloseable {
      * @param archive the directory below which the blocks are written first
      * @throws IllegalArgumentException if the last block would be removed
      * @throws IllegalStateException if the ledger cannot be pruned at present
-     * @throws IOException if the archive cannot be written
+     * @throws IOException if the archive cannot be written, or the next step would fill a disk
      */
     public PruneSummary prune(long below, Optional<Path> archive, Progress progress) throws IOException {
+        return prune(below, archive, progress, Headroom.DISK);
+    }
+
+    PruneSummary prune(long below, Optional<Path> archive, Progress progress, ToLongFunction<Path> disk)
+            throws IOException {
         return inTurn(below, () -> {
             Removal removal = new Removal(
                     archive.isPresent()
                             ? Optional.of(BlockArchive.open(archive.get(), channel, store.base()))
-                            : Optional.empty());
-            PruneSummary removed = new Pass(below, progress).run(removal);
-            progress.report("freeing the disk space");
-            long remaining = free();
+                            : Optional.empty(),
+                    new Headroom(store, chain, archive.map(root -> root.resolve(channel.name())), disk));
+            PruneSummary removed = removal.run(below, progress);
+            long remaining = footprint.blobBytes();
             LOG.info(
                     "Pruned blocks: channel={} blocks={} bytes={} firstBlock={}",
                     channel,
@@ -133,13 +143,6 @@ public final class Pruner implements AutoCloseable {
         }
     }
 
-    private long free() {
-        if (!compaction.awaitReaders()) {
-            LOG.warn("Readers still hold pruned blocks, whose space the next pruning frees: channel={}", channel);
-        }
-        return compaction.freeBlocksBelow(chain.first());
-    }
-
     /** Consecutive blocks with the history that depends on them. */
     private record Slice(List<Block> blocks, long bytes, DetachedHistory history) {}
 
@@ -147,42 +150,50 @@ public final class Pruner implements AutoCloseable {
         void take(Slice slice) throws IOException;
     }
 
-    /** Reads the blocks from the first one on, and counts them. */
+    /** Reads consecutive blocks, and counts them. */
     private final class Pass {
-        private final long from = chain.first();
+        private final long from;
         private final long below;
         private final Progress progress;
-        private long next = from;
+        private long next;
+        private long transactions;
+        private long blockBytes;
+        private long historyBytes;
 
-        Pass(long below, Progress progress) {
+        Pass(long from, long below, Progress progress) {
+            this.from = from;
             this.below = below;
             this.progress = progress;
+            this.next = from;
         }
 
-        PruneSummary run(SliceAction action) throws IOException {
-            long transactions = 0;
-            long blockBytes = 0;
-            long historyBytes = 0;
-            while (next < below) {
+        /** Goes on until at least so many more bytes are read, and returns the sums since the beginning. */
+        PruneSummary run(long bytes, SliceAction action) throws IOException {
+            for (long left = bytes; next < below && left > 0; ) {
                 progress.report((next - from) + " of " + (below - from) + " blocks done");
-                Slice slice = read();
+                Slice slice = read(Math.min(left, SLICE_BYTES));
                 action.take(slice);
                 transactions += slice.blocks().stream()
                         .mapToLong(block -> block.getData().getDataCount())
                         .sum();
                 blockBytes += slice.bytes();
                 historyBytes += slice.history().bytes();
+                left -= slice.bytes();
             }
+            return summary();
+        }
+
+        PruneSummary summary() {
             return new PruneSummary(from, next, transactions, blockBytes, historyBytes, 0);
         }
 
-        private Slice read() {
+        private Slice read(long enough) {
             // In this order, so that a rebuild fails either the check or the write of the history.
             DetachedHistory history = new DetachedHistory(state);
             requireReady();
             List<Block> blocks = new ArrayList<>();
             long bytes = 0;
-            for (; next < below && bytes < SLICE_BYTES; next++) {
+            for (; next < below && bytes < enough; next++) {
                 Block block = store.load(next);
                 history.add(block);
                 blocks.add(block);
@@ -194,14 +205,80 @@ public final class Pruner implements AutoCloseable {
 
     private final class Removal implements SliceAction {
         private final Optional<BlockArchive> archive;
+        private final Headroom room;
         private long unfreed;
 
-        Removal(Optional<BlockArchive> archive) {
+        Removal(Optional<BlockArchive> archive, Headroom room) {
             this.archive = archive;
+            this.room = room;
+        }
+
+        /** On a nearly full disk, the blocks go one blob file at a time, and only if all that is copied out of that file fits. */
+        PruneSummary run(long below, Progress progress) throws IOException {
+            Optional<RuntimeException> failure = store.writeFailure();
+            if (failure.isPresent()) {
+                throw new IOException(Printable.reason(failure.get()) + ". Pruning is possible once writes resume");
+            }
+            Pass pass = new Pass(chain.first(), below, progress);
+            long before = footprint.blobBytes();
+            long end = Math.max(below, chain.first());
+            if (!room.isAmple() && !footprint.hasFileBelow(end)) {
+                room.requireForFlush(end);
+            }
+            // An interrupted pruning may have left space to be freed.
+            unfreed = chain.first() > 0 ? 1 : 0;
+            while (pass.next < below) {
+                boolean isAmple = room.isAmple();
+                if (unfreed >= (isAmple ? BYTES_BETWEEN_COMPACTIONS : 1)) {
+                    free();
+                }
+                long bytes = SLICE_BYTES;
+                if (!isAmple) {
+                    long rest = footprint.restOfOldestBlobFile();
+                    bytes = rest == 0 ? Long.MAX_VALUE : Math.max(rest, SLICE_BYTES);
+                    room.requireFor(new Pass(pass.next, below, Progress.NONE).run(bytes, slice -> {}));
+                }
+                pass.run(bytes, this);
+            }
+            progress.report("freeing the disk space");
+            if (!free()) {
+                if (before - footprint.blobBytes() < pass.blockBytes / 2) {
+                    room.requireForFlush(chain.first());
+                }
+                LOG.warn(
+                        "The disk is too full for a flush, so the next pruning frees the rest of the space: channel={}",
+                        channel);
+            }
+            return pass.summary();
+        }
+
+        /** Returns false if there was no room to free everything. */
+        private boolean free() {
+            unfreed = 0;
+            long first = chain.first();
+            boolean isUnread = compaction.awaitReaders();
+            if (!isUnread) {
+                LOG.warn("Readers still hold pruned blocks, whose space the next pruning frees: channel={}", channel);
+            } else if (!room.isAmple() && footprint.hasFileBelow(first)) {
+                compaction.deleteFilesBelow(first);
+            }
+            boolean fits = room.fitsFlush(isUnread ? first : 0);
+            if (fits) {
+                compaction.freeBlocksBelow(first, room::fits);
+            }
+            return fits;
         }
 
         @Override
         public void take(Slice slice) throws IOException {
+            long first = slice.blocks().get(0).getHeader().getNumber();
+            room.requireForSlice(new PruneSummary(
+                    first,
+                    first + slice.blocks().size(),
+                    0,
+                    slice.bytes(),
+                    slice.history().bytes(),
+                    0));
             if (archive.isPresent()) {
                 for (Block block : slice.blocks()) {
                     archive.get().add(block);
@@ -209,7 +286,6 @@ public final class Pruner implements AutoCloseable {
             }
             Optional<Block> configuration =
                     slice.blocks().stream().filter(StoredBlock::isConfiguration).reduce((older, newer) -> newer);
-            long first = slice.blocks().get(0).getHeader().getNumber();
             LastBlock last =
                     LastBlock.of(slice.blocks().get(slice.blocks().size() - 1).getHeader());
             Runnable sync = store.laterSync();
@@ -223,10 +299,6 @@ public final class Pruner implements AutoCloseable {
             onPruned.run();
             sync.run();
             unfreed += slice.bytes();
-            if (unfreed >= BYTES_BETWEEN_COMPACTIONS) {
-                free();
-                unfreed = 0;
-            }
         }
     }
 

@@ -1,10 +1,17 @@
 package dev.grapevine.ledger.rocks;
 
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.LevelMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileMetaData;
+import org.rocksdb.Status;
 
 /** Removes deleted rows from a database's files, which RocksDB might never do by itself. The methods block, and may take long. */
 public final class ManualCompaction implements AutoCloseable {
@@ -14,7 +21,11 @@ public final class ManualCompaction implements AutoCloseable {
     /** The remaining blocks are rewritten if that frees at least one byte for every so many. */
     private static final int REWRITE_RATIO = 4;
 
+    /** RocksDB's answers if a background compaction is moving a file, or has just moved it. */
+    private static final Set<Status.Code> TAKEN = Set.of(Status.Code.Aborted, Status.Code.InvalidArgument);
+
     private final ChannelDatabase database;
+    private final Footprint footprint;
     private final CountDownLatch cancelled = new CountDownLatch(1);
     private final CompactRangeOptions options = new CompactRangeOptions()
             .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
@@ -22,6 +33,7 @@ public final class ManualCompaction implements AutoCloseable {
 
     public ManualCompaction(ChannelDatabase database) {
         this.database = database;
+        this.footprint = new Footprint(database);
     }
 
     /** Waits for the snapshots that are open now, since a compaction keeps whatever they can see. Returns false if they stay open. */
@@ -54,17 +66,53 @@ public final class ManualCompaction implements AutoCloseable {
     }
 
     /**
-     * Frees the space of the deleted blocks below a number. RocksDB deletes a blob file once all its blocks are deleted, which costs no
-     * copying. The file that also has remaining blocks stays, unless it wastes much in relation to them.
-     *
-     * @return the size of the blob files that remain
+     * Deletes the files that hold only deleted blocks below a number. Unlike a compaction, this needs no flush and so hardly any free space. The
+     * deletion of the blocks must be durable, and no reader may still see them.
      */
-    public long freeBlocksBelow(long first) {
+    public void deleteFilesBelow(long first) {
+        byte[] from = Keys.number(0);
+        byte[] to = Keys.number(first);
+        // A deleted file may hold the tombstone for rows in a file that stays.
+        Runnable sync = database.laterSync();
+        database.write((open, batch) -> batch.deleteRange(open.of(Table.BLOCKS), from, to));
+        sync.run();
+        leaveLevelZero(first);
+        database.writeFiles(open -> open.db().deleteFilesInRanges(open.of(Table.BLOCKS), List.of(from, to), false));
+    }
+
+    /** RocksDB deletes no file of level 0 by its range. These files have only keys, so they are small. */
+    private void leaveLevelZero(long first) {
+        List<LevelMetaData> levels = footprint.levels(Table.BLOCKS);
+        List<String> names = levels.get(0).files().stream()
+                .filter(file -> Footprint.isBelow(file, first))
+                .map(SstFileMetaData::fileName)
+                .toList();
+        if (!names.isEmpty()) {
+            database.run(open -> {
+                try (CompactionOptions plain = new CompactionOptions()) {
+                    open.db().compactFiles(plain, open.of(Table.BLOCKS), names, levels.size() - 1, 0, null);
+                } catch (RocksDBException e) {
+                    if (e.getStatus() == null || !TAKEN.contains(e.getStatus().getCode())) {
+                        throw e;
+                    }
+                }
+            });
+        }
+    }
+
+    /**
+     * Flushes the memtables, and frees the space of the deleted blocks below a number. RocksDB deletes a blob file once all its blocks are
+     * deleted, which costs no copying. The file that also has remaining blocks stays, unless it wastes much in relation to them.
+     *
+     * @param fits whether the disk has room for a copy of so many bytes
+     */
+    public void freeBlocksBelow(long first, LongPredicate fits) {
         database.writeFiles(open -> {
             open.flush();
             open.db().compactRange(open.of(Table.BLOCKS), Keys.number(0), Keys.number(first), options);
-            long garbage = open.db().getLongProperty(open.of(Table.BLOCKS), "rocksdb.live-blob-file-garbage-size");
-            if (garbage > 0 && garbage * REWRITE_RATIO >= blobBytes(open) - garbage) {
+            long garbage = footprint.blobGarbage();
+            long remaining = footprint.blobBytes() - garbage;
+            if (garbage > 0 && garbage * REWRITE_RATIO >= remaining && fits.test(remaining)) {
                 moveBlobs(open, true);
                 try {
                     open.db().compactRange(open.of(Table.BLOCKS), null, null, options);
@@ -73,11 +121,6 @@ public final class ManualCompaction implements AutoCloseable {
                 }
             }
         });
-        return database.use(ManualCompaction::blobBytes);
-    }
-
-    private static long blobBytes(RocksTables open) throws RocksDBException {
-        return open.db().getLongProperty(open.of(Table.BLOCKS), "rocksdb.live-blob-file-size");
     }
 
     private static void moveBlobs(RocksTables open, boolean move) throws RocksDBException {

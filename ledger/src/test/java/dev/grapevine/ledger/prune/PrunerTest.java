@@ -271,6 +271,72 @@ class PrunerTest {
         }
     }
 
+    /** Prunes all but the newest blocks on a disk that holds only the test's directory, and has so many mebibytes left. */
+    private void pruneWithFree(int mebibytes, int keep, Optional<Path> archive) throws IOException {
+        long capacity = bytesIn(folder.toFile()) + ((long) mebibytes << 20);
+        pruner().prune(
+                        ledger.height() - keep,
+                        archive,
+                        Progress.NONE,
+                        directory -> capacity - bytesIn(folder.toFile()));
+    }
+
+    private static long bytesIn(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Arrays.stream(children).mapToLong(PrunerTest::bytesIn).sum();
+    }
+
+    @Test
+    void aDiskWithoutRoomForAFlushLosesWholeFilesOfOldBlocks() throws IOException {
+        fill(1);
+        reopen();
+        fill(3);
+        long before = bytesOfBlockFiles();
+
+        pruneWithFree(1, 3, Optional.empty());
+
+        assertThat(bytesOfBlockFiles()).isLessThan(before - (1 << 20));
+        assertThat(folder.resolve("ledgers/handmade/chain")).isDirectoryNotContaining("glob:**.blob");
+        reopen();
+        assertThat(ledger.chain().verify().blocks()).isEqualTo(3);
+    }
+
+    @Test
+    void aPruningIsRefusedBeforehandIfWhatItCopiesOrFlushesDoesNotFit() throws IOException {
+        // The file of block 1 also holds a block that stays.
+        commit(shop());
+        pruner().prune(1, Optional.empty(), Progress.NONE);
+        commit(shop().write("key", ByteString.copyFrom(new byte[2 << 20])));
+        commit(shop());
+
+        assertThatThrownBy(() -> pruneWithFree(1, 3, Optional.empty()))
+                .hasMessageStartingWith("No space left on device")
+                .hasMessageContaining("to flush the newest blocks");
+        assertThatThrownBy(() -> pruneWithFree(12, 1, Optional.empty())).hasMessageContaining("history of keys");
+        assertThatThrownBy(() -> pruneWithFree(12, 2, Optional.of(folder.resolve("archive"))))
+                .hasMessageContaining("the archive is on the ledger's disk");
+
+        assertThat(ledger.first()).isOne();
+        pruneWithFree(30, 1, Optional.empty());
+        assertThat(ledger.first()).isEqualTo(4);
+    }
+
+    @Test
+    void anArchiveOnTheSameDiskTakesTheSpaceThatThePruningFreesOnTheWay() throws IOException {
+        for (int file = 0; file < 2; file++) {
+            fill(4);
+            reopen();
+        }
+        commit(shop());
+
+        // The disk has room for the reserve and the blocks of one file, but not of both.
+        pruneWithFree(22, 1, Optional.of(folder.resolve("archive")));
+
+        assertThat(ledger.first()).isEqualTo(10);
+    }
+
     @Test
     void nothingIsPrunedThatCannotBeArchived() throws IOException {
         commit(shop());
