@@ -136,6 +136,11 @@ class ValidatingPeerTest {
                             .getChangesList())
                     .extracting(KeyChange::getBlock)
                     .containsExactly(2L);
+            assertThat(ask(peer, endorser, "GetHistoryForKey", "assets", "a1", "3:0"))
+                    .isEqualTo(ask(peer, endorser, "GetHistoryForKey", "assets", "a1", "2:1"))
+                    .isNotEmpty();
+            assertThat(ask(peer, endorser, "GetHistoryForKey", "assets", "a1", "2:0"))
+                    .isEmpty();
             peer.updateChaincodes(
                             CHANNEL,
                             List.of(Chaincode.newBuilder()

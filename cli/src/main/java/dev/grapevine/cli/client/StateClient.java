@@ -12,12 +12,18 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Questions about the keys of one chaincode, which only Grapevine nodes answer. */
 public final class StateClient {
     private static final String BEHIND = "\0";
+
+    /** A peer ends an answer at so many changes, or once their values have so many bytes. */
+    private static final int PAGE_CHANGES = 1000;
+
+    private static final long PAGE_BYTES = 2 << 20;
 
     private final PeerClient peer;
     private final String channel;
@@ -43,6 +49,21 @@ public final class StateClient {
     public List<KeyChange> history(String key) {
         return PeerClient.parse(ask("GetHistoryForKey", key), KeyChanges.parser())
                 .getChangesList();
+    }
+
+    /** Passes on all changes of a key, the newest first. Only a full answer is followed by another request, which earlier peers refuse. */
+    public void history(String key, Consumer<KeyChange> each) {
+        List<KeyChange> page = history(key);
+        page.forEach(each);
+        while (page.size() >= PAGE_CHANGES
+                || page.stream().mapToLong(change -> change.getValue().size()).sum() >= PAGE_BYTES) {
+            KeyChange last = page.get(page.size() - 1);
+            page = PeerClient.parse(
+                            ask("GetHistoryForKey", key, last.getBlock() + ":" + last.getTransaction()),
+                            KeyChanges.parser())
+                    .getChangesList();
+            page.forEach(each);
+        }
     }
 
     /**

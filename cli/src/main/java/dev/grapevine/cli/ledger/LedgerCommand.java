@@ -99,16 +99,14 @@ public final class LedgerCommand {
             name = "history",
             description = {
                 "Show the history of a chaincode's keys, newest change first.",
-                "Up to 1,000 changes are shown per key, each with its transaction's position"
-                        + " (block:index), timestamp and ID."
+                "Each change is shown with its transaction's position" + " (block:index), timestamp and ID."
             },
             mixinStandardHelpOptions = true)
     void history(
             @Mixin ChaincodeOptions chaincode,
             @Parameters(paramLabel = "KEY", arity = "1..*", converter = KeyText.class, description = "The keys.")
                     List<String> keys) {
-        chaincode.tell(state ->
-                keys.forEach(key -> state.history(key).forEach(change -> print(chaincode, key, change))));
+        chaincode.tell(state -> keys.forEach(key -> state.history(key, change -> print(chaincode, key, change))));
     }
 
     private static void print(ChaincodeOptions chaincode, String key, KeyChange change) {

@@ -63,11 +63,7 @@ final class FakeEndorser extends EndorserGrpc.EndorserImplBase {
             case "GetBlockByNumber" ->
                 block(Long.parseUnsignedLong(arguments.get(2).toStringUtf8()));
             case "GetStateByRange" -> keys(arguments.get(2).toStringUtf8()).toByteString();
-            case "GetHistoryForKey" ->
-                KeyChanges.newBuilder()
-                        .addChanges(KeyChange.newBuilder().setBlock(4).setValue(BLUE))
-                        .build()
-                        .toByteString();
+            case "GetHistoryForKey" -> history(arguments).toByteString();
             default -> ByteString.EMPTY;
         };
         boolean refused = function.equals("JoinChain") && !arguments.get(1).equals(BLOCK.toByteString());
@@ -79,6 +75,19 @@ final class FakeEndorser extends EndorserGrpc.EndorserImplBase {
                                 .setMessage(refused ? "another block" : "")
                                 .setPayload(payload))
                         .build());
+    }
+
+    /** The newest change of the key "large" fills an answer. */
+    private static KeyChanges history(List<ByteString> arguments) {
+        boolean isFull = arguments.get(2).toStringUtf8().equals("large")
+                && !arguments.get(arguments.size() - 1).toStringUtf8().equals("9:1");
+        KeyChange.Builder change = isFull
+                ? KeyChange.newBuilder()
+                        .setBlock(9)
+                        .setTransaction(1)
+                        .setValue(ByteString.copyFromUtf8("v".repeat(2 << 20)))
+                : KeyChange.newBuilder().setBlock(4).setValue(BLUE);
+        return KeyChanges.newBuilder().addChanges(change).build();
     }
 
     private BlockchainInfo info() {

@@ -250,6 +250,11 @@ class NodeCommandsTest {
                 .isEqualTo("a1\tblue" + line + "a2\tblue" + line);
         CommandRun history = run("ledger", "history", "-c", "lab", "-n", "assets", "a1", "--json");
         assertThat(history.json().get("block").asLong()).isEqualTo(4);
+        assertThat(run("ledger", "history", "-c", "lab", "-n", "assets", "large")
+                        .out()
+                        .lines())
+                .map(change -> change.split("\t", -1)[1])
+                .containsExactly("9:1", "4:0");
         CommandRun missing = run("ledger", "get", "-c", "lab", "-n", "assets", "a3");
         assertThat(missing.exitCode()).isEqualTo(1);
         assertThat(missing.err()).contains("there is no key 'a3'");

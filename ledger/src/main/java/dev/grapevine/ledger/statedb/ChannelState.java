@@ -5,6 +5,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
@@ -78,8 +79,16 @@ public final class ChannelState {
      * @param maxBytes none is added once values have so many bytes
      */
     public List<KeyModification> history(ByteString chaincode, ByteString key, int limit, long maxBytes) {
+        return history(chaincode, key, new Height(-1, -1), limit, maxBytes);
+    }
+
+    /** The same from a position back, which is included. */
+    public List<KeyModification> history(
+            ByteString chaincode, ByteString key, Height newest, int limit, long maxBytes) {
         try (StateSnapshot snapshot = store.snapshot()) {
-            return new KeyHistory(store.chain(), snapshot, Space.ofPublic(chaincode), key).take(limit, maxBytes);
+            return new KeyHistory(store.chain(), snapshot, Space.ofPublic(chaincode), key)
+                    .from(newest)
+                    .take(limit, maxBytes);
         }
     }
 

@@ -57,6 +57,12 @@ final class KeyHistory implements Iterator<KeyModification> {
         this.rest = StateKeys.history(space, key, new Height(-1, -1));
     }
 
+    /** Begins at a transaction's position instead of the newest change. */
+    KeyHistory from(Height newest) {
+        rest = StateKeys.history(space, key, newest);
+        return this;
+    }
+
     /** Adds the rows of a block. If a transaction writes a key twice, the first write counts, as in Fabric, so it is put last. */
     static void add(RocksTables open, WriteBatch batch, ValidatedBlock block) throws RocksDBException {
         for (int index = block.history().size() - 1; index >= 0; index--) {

@@ -10,6 +10,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.form.ClaimedTime;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
@@ -27,6 +28,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /**
@@ -38,7 +41,7 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
 
     private static final String FUNCTIONS =
             "unknown function; the functions are GetState CHAINCODE KEY, GetStateByRange CHAINCODE"
-                    + " START END, GetHistoryForKey CHAINCODE KEY, GetPrivateData, GetPrivateDataEntry and"
+                    + " START END, GetHistoryForKey CHAINCODE KEY [BLOCK:INDEX], GetPrivateData, GetPrivateDataEntry and"
                     + " GetPrivateDataHash CHAINCODE COLLECTION KEY, and GetPrivateDataByRange CHAINCODE"
                     + " COLLECTION START END; with CouchDB also GetQueryResult CHAINCODE QUERY PAGESIZE"
                     + " BOOKMARK and GetPrivateDataQueryResult CHAINCODE COLLECTION QUERY PAGESIZE BOOKMARK";
@@ -46,6 +49,8 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     private static final int LIMIT = 1000;
     /** No more is added to an answer of so many bytes: clients refuse 4 MiB. */
     private static final long MAX_BYTES = 2 << 20;
+
+    private static final Pattern POSITION = Pattern.compile("([1-9]\\d{0,17}):(\\d{1,9})");
 
     @Override
     public CompletableFuture<Response> invoke(UnpackedProposal proposal) {
@@ -86,8 +91,9 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
                                 .range(arguments.get(1), arguments.get(2), arguments.get(3), LIMIT, MAX_BYTES))
                         .toByteString());
             case "GetHistoryForKey/2" ->
-                success(history(channel.state(), arguments.get(1), arguments.get(2))
+                success(history(channel.state(), arguments.get(1), arguments.get(2), new Height(-1, -1))
                         .toByteString());
+            case "GetHistoryForKey/3" -> olderHistory(channel.state(), arguments);
             default -> error(FUNCTIONS);
         };
     }
@@ -192,9 +198,22 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
         return found.build();
     }
 
-    private static KeyChanges history(ChannelState state, ByteString chaincode, ByteString key) {
+    /** The changes before the position of the last change in the previous answer. */
+    private static Response olderHistory(ChannelState state, List<ByteString> arguments) {
+        Matcher position = POSITION.matcher(arguments.get(3).toStringUtf8());
+        if (!position.matches()) {
+            return error("the position must have the form BLOCK:INDEX, with a block after the genesis block");
+        }
+        long block = Long.parseLong(position.group(1));
+        long index = Long.parseLong(position.group(2));
+        Height newest = index == 0 ? new Height(block - 1, -1) : new Height(block, index - 1);
+        return success(
+                history(state, arguments.get(1), arguments.get(2), newest).toByteString());
+    }
+
+    private static KeyChanges history(ChannelState state, ByteString chaincode, ByteString key, Height newest) {
         KeyChanges.Builder changes = KeyChanges.newBuilder();
-        state.history(chaincode, key, LIMIT, MAX_BYTES).forEach(change -> changes.addChanges(change(change)));
+        state.history(chaincode, key, newest, LIMIT, MAX_BYTES).forEach(change -> changes.addChanges(change(change)));
         return changes.build();
     }
 
