@@ -280,8 +280,12 @@ final class NodeChannels implements ChannelAdministration {
         ServedChannel served = new ServedChannel(ledger, services, trust.crypto(), access);
         DisagreementFile disagreements =
                 DisagreementFile.in(options.node().storage().resolve("ledgers").resolve(channel.name()));
-        calls.await(
-                () -> node.join(settings.value(), ledger, ledger.privateData().orElseThrow(), disagreements));
+        calls.await(() -> {
+            JoinedChannel joined =
+                    node.join(settings.value(), ledger, ledger.privateData().orElseThrow(), disagreements);
+            joined.lags().add(served::setLag);
+            return joined;
+        });
         Runnable unusedUntilClosed =
                 ledger.onChange(() -> node.channel(channel).ifPresent(JoinedChannel::announceFirstBlock));
         open.add(served);

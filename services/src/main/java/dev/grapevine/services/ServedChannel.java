@@ -16,6 +16,7 @@ import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.deliver.DeliverChain;
+import dev.grapevine.state.Lag;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -30,6 +31,7 @@ public final class ServedChannel implements EndorsingChannel {
     private final ChannelLedger readable;
     private final NetworkTrust trust;
     private final AccessControl access;
+    private volatile Lag lag = Lag.NONE;
 
     /** @param readers where the questions to {@link #readable} are answered */
     public ServedChannel(RocksLedger ledger, Executor readers, NetworkTrust trust, AccessControl access) {
@@ -51,6 +53,15 @@ public final class ServedChannel implements EndorsingChannel {
     /** The ledger as programs and the gateway read it: by futures and streams. */
     public ChannelLedger readable() {
         return readable;
+    }
+
+    /** Whether the peer knows its state to be outdated. */
+    public Lag lag() {
+        return lag;
+    }
+
+    public void setLag(Lag now) {
+        lag = now;
     }
 
     /** The stored blocks. */

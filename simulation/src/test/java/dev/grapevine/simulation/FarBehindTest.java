@@ -3,17 +3,33 @@ package dev.grapevine.simulation;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.peer.health.ChannelFaults;
+import dev.grapevine.peer.health.HealthWatch;
+import dev.grapevine.peer.health.PeerHealth;
+import dev.grapevine.peer.replication.PeerPorts;
+import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault;
+import dev.grapevine.state.Lag;
+import dev.grapevine.state.Ledger;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A peer that has missed more blocks than it may be behind to keep what is pushed, while more come at 500 a second. */
+/** Peers that have missed many blocks. */
 class FarBehindTest {
     private static final Duration BETWEEN_BLOCKS = Duration.ofMillis(2);
     private static final int PEERS = 5;
+    private static final int FIRST = 30;
 
+    /** The peer has missed more blocks than it may be behind to keep what is pushed, while more come at 500 a second. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void itIsLevelSoonIsNotPushedToInVainAndThenIsPushedToAgain(long seed) {
@@ -52,5 +68,102 @@ class FarBehindTest {
 
     private static long pushed(SimulatedPeer peer) {
         return peer.meters().count("gossip_blocks_received", "push");
+    }
+
+    private record Pruned(Ledger whole) implements Ledger {
+        @Override
+        public long height() {
+            return whole.height();
+        }
+
+        @Override
+        public long first() {
+            return FIRST;
+        }
+
+        @Override
+        public ByteString lastHash() {
+            return whole.lastHash();
+        }
+
+        @Override
+        public void append(VerifiedBlock block, Consumer<Throwable> done) {
+            whole.append(block, done);
+        }
+
+        @Override
+        public void read(long first, long last, long maxBytes, BiConsumer<List<ByteString>, Throwable> done) {
+            whole.read(first < FIRST ? height() : first, last, maxBytes, done);
+        }
+    }
+
+    private static final class Pruning implements SimulatedPeer.Surroundings {
+        @Override
+        public PeerPorts ports(PeerPorts usual, VirtualTime.Node loop) {
+            return usual;
+        }
+
+        @Override
+        public Ledger ledger(Ledger usual) {
+            return new Pruned(usual);
+        }
+    }
+
+    /** The followers have missed 40 blocks, of which their static leader has pruned 30. Without the extensions, it is like a Go peer. */
+    private static Scenario pruned(int followers, boolean leaderHasExtensions) {
+        AtomicInteger added = new AtomicInteger();
+        Scenario scenario = Scenario.running(
+                7,
+                1 + followers,
+                settings -> added.getAndIncrement() == 0
+                        ? settings.withElection(ElectionConfig.defaults().leading())
+                                .withExtensions(leaderHasExtensions)
+                        : settings.withElection(ElectionConfig.defaults()));
+        scenario.peers().stream().skip(1).forEach(SimulatedPeer::crash);
+        scenario.order(40);
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(10));
+        SimulatedPeer leader = scenario.leader(ORG1);
+        leader.crash();
+        leader.standOn(new Pruning());
+        scenario.peers().forEach(SimulatedPeer::start);
+        return scenario;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void followersOfAPrunedLeaderPullFromTheOrderingServiceUntilTheyAreServed(boolean leaderHasExtensions) {
+        Scenario scenario = pruned(3, leaderHasExtensions);
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(60));
+        scenario.order(5, Duration.ofSeconds(1));
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(10));
+        assertThat(scenario.peers())
+                .filteredOn(peer -> peer.channel().orElseThrow().orderer().isPresent())
+                .containsExactly(scenario.leader(ORG1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFollowerOfAPrunedLeaderThatCannotReachTheOrderingServiceIsNotReadyAndSaysWhy(boolean leaderHasExtensions) {
+        Scenario scenario = pruned(1, leaderHasExtensions);
+        SimulatedPeer follower = scenario.peer(1);
+        HealthWatch watch = new HealthWatch(follower.loop(), follower.node());
+        follower.loop().execute(watch::start);
+
+        scenario.network().cutOffFromOrdering(List.of(follower));
+        scenario.network().run(Duration.ofSeconds(90));
+
+        assertThat(follower.channel().orElseThrow().lag()).isEqualTo(Lag.UNSERVED);
+        assertThat(PeerHealth.judge(ChannelFaults.NONE, watch.facts()))
+                .map(FailedCheck::reason)
+                .singleElement()
+                .asString()
+                .startsWith("needs blocks that no peer serves: it is at height 1");
+
+        scenario.network().cutOffFromOrdering(List.of());
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(120));
+        scenario.network().run(Duration.ofSeconds(10));
+        assertThat(PeerHealth.judge(ChannelFaults.NONE, watch.facts())).isEmpty();
     }
 }

@@ -27,8 +27,16 @@ final class Sources {
     /** A source and what it has announced at this moment. */
     record Offer(ChannelPeers.Candidate candidate, Source source) {
         boolean has(long number) {
-            return Long.compareUnsigned(candidate.height(), number) > 0
-                    && Long.compareUnsigned(candidate.first(), number) <= 0;
+            return isAbove(number) && Long.compareUnsigned(candidate.first(), number) <= 0;
+        }
+
+        boolean isAbove(long number) {
+            return Long.compareUnsigned(candidate.height(), number) > 0;
+        }
+
+        /** A Go peer does not announce its first block, so only its failures show that it lacks one. */
+        boolean serves(long number) {
+            return has(number) && (candidate.revision() > 0 || !source.score().isDoubtful());
         }
     }
 

@@ -17,6 +17,8 @@ import java.time.Duration;
  * @param channelSize {@code channelSize}: state requests waiting to be served; more are dropped. 0 serves none
  * @param nonBlockingCommitMode {@code peer.gossip.nonBlockingCommitMode}: drop an orderer's block instead of holding its
  *     stream back
+ * @param ordererFallback {@code ordererFallback}, which Fabric lacks: a follower pulls from the ordering service while no peer serves its next
+ *     block
  */
 public record StateConfig(
         boolean enabled,
@@ -26,7 +28,30 @@ public record StateConfig(
         int maxRetries,
         int blockBufferSize,
         int channelSize,
-        boolean nonBlockingCommitMode) {
+        boolean nonBlockingCommitMode,
+        boolean ordererFallback) {
+
+    /** Settings with {@code ordererFallback} on. */
+    public StateConfig(
+            boolean enabled,
+            Duration checkInterval,
+            Duration responseTimeout,
+            int batchSize,
+            int maxRetries,
+            int blockBufferSize,
+            int channelSize,
+            boolean nonBlockingCommitMode) {
+        this(
+                enabled,
+                checkInterval,
+                responseTimeout,
+                batchSize,
+                maxRetries,
+                blockBufferSize,
+                channelSize,
+                nonBlockingCommitMode,
+                true);
+    }
 
     /** @throws IllegalArgumentException naming the key that is wrong and what would be right */
     public StateConfig {
@@ -53,6 +78,7 @@ public record StateConfig(
                 maxRetries,
                 blockBufferSize,
                 channelSize,
-                nonBlockingCommitMode);
+                nonBlockingCommitMode,
+                ordererFallback);
     }
 }

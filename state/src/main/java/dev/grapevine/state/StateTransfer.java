@@ -19,6 +19,7 @@ public final class StateTransfer {
     private final GapRepair repair;
     private final CatchUpReport report;
     private final AntiEntropy antiEntropy;
+    private final LagWatch lagWatch;
 
     /**
      * @param blocks takes the blocks that are fetched
@@ -42,11 +43,13 @@ public final class StateTransfer {
         this.responses = new StateResponses(blocks, attachments, table, size, delay, repair::answered);
         this.server = new StateServer(context, config, blocks.ledger, attachments);
         this.antiEntropy = new AntiEntropy(context.scheduler(), config, blocks::resume, repair::roundNow);
+        this.lagWatch = new LagWatch(blocks, sources);
         StragglerWarning straggler = new StragglerWarning(context.channel(), config.enabled(), dependsOnOthers);
         blocks.onVerified((source, block) -> {
             if (source == BlockSource.GOSSIP || source == BlockSource.PROGRAM) {
                 straggler.received(block.number(), blocks.ledger.height());
                 repair.pushed(block.number());
+                lagWatch.heard(block.number());
             }
         });
         blocks.admission.onGap(repair::gap);
@@ -58,6 +61,7 @@ public final class StateTransfer {
     /** Begins to look for what is missing. */
     public void start() {
         repair.look();
+        lagWatch.heard(repair.knownEnd());
         antiEntropy.start();
     }
 
@@ -65,6 +69,7 @@ public final class StateTransfer {
     public void stop() {
         antiEntropy.stop();
         repair.stop();
+        lagWatch.stop();
     }
 
     /**
@@ -96,6 +101,22 @@ public final class StateTransfer {
     public void heightAnnounced(long height) {
         repair.announced(height);
         report.announced(height);
+        lagWatch.heard(height);
+    }
+
+    /** Whether this peer knows its chain to be outdated. */
+    public Lag lag() {
+        return lagWatch.lag();
+    }
+
+    /** Whether this peer should pull from the ordering service even as a follower, because no peer serves its next block. */
+    public boolean needsOrderer() {
+        return lagWatch.isUnserved() && blocks.config.ordererFallback();
+    }
+
+    /** Sets who is told when {@link #lag} or {@link #needsOrderer} has changed. */
+    public void onLagChange(Runnable listener) {
+        lagWatch.onChange(listener);
     }
 
     /**

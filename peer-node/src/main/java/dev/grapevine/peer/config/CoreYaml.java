@@ -155,7 +155,8 @@ public final class CoreYaml {
                             settings.number(STATE + "maxRetries", fabric.maxRetries(), 0),
                             settings.number(STATE + "blockBufferSize", fabric.blockBufferSize(), 1),
                             settings.number(STATE + "channelSize", fabric.channelSize(), 0),
-                            settings.flag(GOSSIP + "nonBlockingCommitMode", fabric.nonBlockingCommitMode())),
+                            settings.flag(GOSSIP + "nonBlockingCommitMode", fabric.nonBlockingCommitMode()),
+                            settings.flag(STATE + "ordererFallback", fabric.ordererFallback())),
                     () -> fabric);
         }
     }

@@ -5,6 +5,7 @@ import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.Lag;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,7 +53,8 @@ public final class HealthWatch {
                         channel.haltReason(),
                         channel.agreement().fork(),
                         channel.settings().maintenance(),
-                        progress.getOrDefault(channel.id(), ChannelProgress.NONE)))
+                        progress.getOrDefault(channel.id(), ChannelProgress.NONE),
+                        channel.lag() == Lag.UNSERVED))
                 .toList();
     }
 }

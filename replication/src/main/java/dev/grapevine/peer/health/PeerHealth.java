@@ -70,6 +70,16 @@ public final class PeerHealth {
                     "gets no new blocks: its ordering service is in maintenance mode",
                     "Wait until the ordering service leaves maintenance mode; this peer resumes" + " automatically."));
         }
+        if (channel.unserved()) {
+            return Optional.of(failed(
+                    channel.channel(),
+                    "needs blocks that no peer serves: it is at height " + Long.toUnsignedString(progress.height())
+                            + ", and the peers that are ahead have pruned the next block, have joined from a later"
+                            + " snapshot, or do not respond",
+                    "Wait while the height grows: this peer pulls the blocks from the ordering service, unless"
+                            + " peer.gossip.state.ordererFallback is false. Otherwise look for 'Cannot pull blocks' in the"
+                            + " log, or unjoin the channel and join it from a recent snapshot."));
+        }
         if (progress.standsStill()) {
             return Optional.of(failed(
                     channel.channel(),

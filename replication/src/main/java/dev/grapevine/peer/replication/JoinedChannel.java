@@ -23,6 +23,7 @@ import dev.grapevine.state.BlockAttachments;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.BlockSource;
 import dev.grapevine.state.CatchUpProgress;
+import dev.grapevine.state.Lag;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.StateContext;
@@ -64,6 +65,8 @@ public final class JoinedChannel {
     private final Listeners<VerifiedBlock> arrivals = new Listeners<>();
     private final Listeners<VerifiedBlock> commits = new Listeners<>();
     private final Listeners<ChannelSettings> configurations = new Listeners<>();
+    private final Listeners<Lag> lags = new Listeners<>();
+    private boolean leads;
     private boolean left;
 
     JoinedChannel(
@@ -123,7 +126,7 @@ public final class JoinedChannel {
                         blocks,
                         state,
                         ledger,
-                        peer.settings().deliver().blockGossipEnabled() ? gossip::gossip : block -> {}),
+                        peer.settings().deliver().blockGossipEnabled() ? this::gossipIfLeader : block -> {}),
                 this::yieldLeadership);
         this.election = Election.of(
                 peer.settings().election(),
@@ -164,6 +167,10 @@ public final class JoinedChannel {
         blocks.onCommit(commits::tell);
         blocks.onLost(this::fetchAgain);
         state.onStranded(this::fetchAgain);
+        state.onLagChange(() -> {
+            adjustDelivery();
+            lags.tell(state.lag());
+        });
         configuration.onApplied(JoinedChannel::logOrganisations);
         configuration.onApplied(settings -> gossip.configure(settings.joinMessage()));
         configuration.onApplied(settings -> peer.discovery().connectToAnchors(id, settings.anchors()));
@@ -252,12 +259,24 @@ public final class JoinedChannel {
         if (left) {
             return;
         }
-        if (leads) {
-            deliver.start();
-        } else {
-            deliver.stop();
-        }
+        this.leads = leads;
+        adjustDelivery();
         scheduler.attempt(() -> leadership.tell(leads));
+    }
+
+    private void adjustDelivery() {
+        if (!leads && !state.needsOrderer()) {
+            deliver.stop();
+        } else if (!deliver.isRunning()) {
+            deliver.start();
+        }
+    }
+
+    /** A follower pulls old blocks for itself alone. */
+    private void gossipIfLeader(VerifiedBlock block) {
+        if (leads) {
+            gossip.gossip(block);
+        }
     }
 
     /** A block that was taken had to be given up, and perhaps no peer has it: the stream begins anew at our height. */
@@ -351,6 +370,16 @@ public final class JoinedChannel {
     /** The progress of catching up, while this peer is far behind. */
     public Optional<CatchUpProgress> catchUp() {
         return state.catchUp();
+    }
+
+    /** Whether this peer knows its chain to be outdated. */
+    public Lag lag() {
+        return state.lag();
+    }
+
+    /** Told when {@link #lag} may have changed. */
+    public Listeners<Lag> lags() {
+        return lags;
     }
 
     /** The comparisons of this peer's validation results with other peers'. */

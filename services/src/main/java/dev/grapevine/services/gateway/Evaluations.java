@@ -7,13 +7,16 @@ import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
+import dev.grapevine.state.Lag;
 import io.grpc.Context;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
 import org.hyperledger.fabric.protos.gateway.EvaluateResponse;
@@ -29,7 +32,11 @@ record Evaluations(
         Proposed proposed = gate.read(request.getProposedTransaction(), Code.UNAVAILABLE);
         Set<String> targets = Set.copyOf(request.getTargetOrganizationsList());
         Executor inCall = Context.current().fixedContextExecutor(executor);
-        if (own.runs(proposed.channel().id(), proposed.chaincode())
+        Lag lag = own.service().isBuiltIn(proposed.chaincode())
+                ? Lag.NONE
+                : proposed.channel().lag();
+        if (lag == Lag.NONE
+                && own.runs(proposed.channel().id(), proposed.chaincode())
                 && (targets.isEmpty() || targets.contains(own.organisation().name()))) {
             return own.ask(proposed.proposal(), Purpose.EVALUATION)
                     .thenCompose(answer -> (answer.isFinal() && !answer.lacksPrivateData())
@@ -44,12 +51,34 @@ record Evaluations(
                     List.of(own.node().detail(why)));
         });
         return directory.of(proposed.channel(), inCall).thenCompose(all -> {
-            List<VisiblePeer> chosen = choose(all, proposed, targets);
+            List<VisiblePeer> chosen = choose(freshFirst(all, lag, proposed), proposed, targets);
             if (chosen.isEmpty()) {
-                throw nobody(proposed, targets);
+                throw lag == Lag.UNSERVED ? outdated(proposed) : nobody(proposed, targets);
             }
             return ask(chosen, 0, proposed, new ArrayList<>());
         });
+    }
+
+    /** A peer that is far behind prefers the peers that are ahead. If none of them serves its next block, only they may answer. */
+    private static List<VisiblePeer> freshFirst(List<VisiblePeer> all, Lag lag, Proposed proposed) {
+        if (lag == Lag.NONE) {
+            return all;
+        }
+        long height = proposed.channel().chain().height();
+        Map<Boolean, List<VisiblePeer>> ahead = all.stream()
+                .collect(Collectors.partitioningBy(peer -> Long.compareUnsigned(peer.height(), height) > 0));
+        List<VisiblePeer> ordered = new ArrayList<>(ahead.getOrDefault(true, List.of()));
+        if (lag == Lag.FAR) {
+            ordered.addAll(ahead.getOrDefault(false, List.of()));
+        }
+        return ordered;
+    }
+
+    private static RuntimeException outdated(Proposed proposed) {
+        return GatewayErrors.of(
+                Code.UNAVAILABLE,
+                "this peer's state of channel " + proposed.proposal().channel() + " is outdated, because no peer serves"
+                        + " its next block, and no peer that is ahead can evaluate chaincode " + proposed.chaincode());
     }
 
     /** Turns to other peers when the chaincode of this peer is down, busy or hangs, or lacks private data. */

@@ -13,6 +13,7 @@ import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.services.TestProposal;
 import dev.grapevine.services.gateway.TestGateway.Refused;
+import dev.grapevine.state.Lag;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import java.io.IOException;
@@ -65,6 +66,19 @@ class EvaluateTest {
         assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("higher");
         assertThat(evaluate(proposal("kvstore"), "Org2MSP").getPayload().toStringUtf8())
                 .isEqualTo("other");
+    }
+
+    @Test
+    void aPeerThatKnowsItsStateToBeOutdatedPrefersThePeersThatAreAhead() throws Exception {
+        gateway.ledger.channels.find(TestGateway.CHANNEL).orElseThrow().setLag(Lag.UNSERVED);
+        gateway.endorser(ORG1, 1, () -> success("outdated too", ""));
+
+        TestGateway.Refused refusal = TestGateway.refused(() -> evaluate(proposal("kvstore")));
+        assertThat(refusal.code()).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(refusal.message()).contains("is outdated");
+
+        gateway.endorser(ORG2, 1_000_000, () -> success("current", ""));
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("current");
     }
 
     @Test

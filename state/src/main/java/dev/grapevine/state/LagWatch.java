@@ -1,0 +1,117 @@
+package dev.grapevine.state;
+
+import dev.grapevine.proto.time.Alarm;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices that the peer is far behind, or that only the ordering service can bring its next block. A Grapevine peer announces its first block.
+ * A Go peer does not, so it counts as a source until it has failed several requests. No timer runs while the peer is level.
+ */
+final class LagWatch {
+    private static final Logger log = LoggerFactory.getLogger(LagWatch.class);
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final int FAR = 100;
+
+    /** Looks without progress before the ordering service is asked. Another peer that has the block may appear meanwhile. */
+    private static final int GRACE = 3;
+
+    /** The same if a Go peer announces the block, since it may only be busy. */
+    private static final int GRACE_OF_GO_PEERS = 10;
+
+    private final BlockPipeline blocks;
+    private final Sources sources;
+    private final Alarm alarm;
+    private Runnable onChange = () -> {};
+    private Lag lag = Lag.NONE;
+    private boolean unserved;
+    private boolean stopped;
+    private long nextBefore;
+    private int looks;
+
+    LagWatch(BlockPipeline blocks, Sources sources) {
+        this.blocks = blocks;
+        this.sources = sources;
+        this.alarm = new Alarm(blocks.context.scheduler());
+    }
+
+    void onChange(Runnable listener) {
+        onChange = listener;
+    }
+
+    Lag lag() {
+        return lag;
+    }
+
+    boolean isUnserved() {
+        return unserved;
+    }
+
+    /** Somebody has, or claims to have, this many blocks. */
+    void heard(long height) {
+        if (!stopped && !alarm.isSet() && Long.compareUnsigned(height, blocks.buffer.next()) > 0) {
+            alarm.set(PERIOD, this::look);
+        }
+    }
+
+    private void look() {
+        long next = blocks.buffer.next();
+        boolean isProven = Long.compareUnsigned(blocks.buffer.end(), next) > 0;
+        boolean isBehind = isProven || sources.isAnyAbove(next);
+        if (isBehind) {
+            alarm.set(PERIOD, this::look);
+        }
+        List<Sources.Offer> offers = isBehind ? sources.offers() : List.of();
+        boolean isCredible = isKnown(next, offers);
+        // The word of one peer of our organisation is worth a stream, but must not take this peer out of service.
+        boolean isLikely = isCredible
+                || offers.stream().anyMatch(offer -> offer.candidate().ownOrganisation() && offer.isAbove(next));
+        boolean lacksSource = isLikely
+                && !blocks.halt.isHalted()
+                && (unserved || blocks.buffer.peek() == null)
+                && (unserved || offers.stream().anyMatch(offer -> offer.isAbove(next)))
+                && offers.stream().noneMatch(offer -> offer.serves(next));
+        looks = lacksSource && next == nextBefore ? looks + 1 : 0;
+        nextBefore = next;
+        int grace = offers.stream().anyMatch(offer -> offer.has(next)) ? GRACE_OF_GO_PEERS : GRACE;
+        boolean unservedNow = lacksSource && (unserved || looks >= grace);
+        Lag far = isKnown(next + FAR, offers) ? Lag.FAR : Lag.NONE;
+        change(unservedNow, unservedNow && isCredible ? Lag.UNSERVED : far, next);
+    }
+
+    /** Whether a block is proven to exist, or more than a third of the peers announce it. */
+    private boolean isKnown(long number, List<Sources.Offer> offers) {
+        return Long.compareUnsigned(blocks.buffer.end(), number) > 0
+                || offers.stream().filter(offer -> offer.isAbove(number)).count() > offers.size() / 3;
+    }
+
+    private void change(boolean unservedNow, Lag lagNow, long next) {
+        if (unservedNow && !unserved) {
+            log.warn(
+                    "No peer serves the next block: channel={} block={}. The peers that are ahead have pruned it, have"
+                            + " joined from a later snapshot, or do not respond. {}",
+                    blocks.context.channel(),
+                    next,
+                    blocks.config.ordererFallback()
+                            ? "This peer pulls from the ordering service until a peer can serve it"
+                            : "Only a leader asks the ordering service, since peer.gossip.state.ordererFallback is false");
+        } else if (unserved && !unservedNow) {
+            log.info(
+                    "No longer waiting for a block that no peer serves: channel={} height={}",
+                    blocks.context.channel(),
+                    next);
+        }
+        if (unservedNow != unserved || lagNow != lag) {
+            unserved = unservedNow;
+            lag = lagNow;
+            onChange.run();
+        }
+    }
+
+    void stop() {
+        stopped = true;
+        alarm.cancel();
+    }
+}
