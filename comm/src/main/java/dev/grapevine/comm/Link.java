@@ -33,6 +33,7 @@ final class Link implements FrameStream.Listener {
     private final FrameIntake intake;
     private final CommCounters counters;
     private final Owner owner;
+    private final Runnable resume = this::write;
     private State state = State.CURRENT;
 
     /**
@@ -139,7 +140,7 @@ final class Link implements FrameStream.Listener {
 
     private void write() {
         while (state == State.CURRENT && peer.stream().isReady()) {
-            Outgoing next = queue.poll();
+            Outgoing next = queue.pollForStream(resume);
             if (next == null) {
                 return;
             }
@@ -194,6 +195,7 @@ final class Link implements FrameStream.Listener {
     private void ended() {
         state = State.ENDED;
         intake.close();
+        queue.sent();
         counters.closed();
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.comm;
 
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,9 @@ final class OutboundQueue {
     private final SendBudget budget;
     private final int maxMessageBytes;
     private final CommCounters counters;
+
+    /** The size of the large frame that the stream is sending; 0 if there is none. */
+    private int inTransit;
 
     /** @param budget that the bulk lanes of all links share */
     OutboundQueue(CommConfig config, SendBudget budget, CommCounters counters) {
@@ -49,6 +53,33 @@ final class OutboundQueue {
             case STATE_SNAPSHOT, PRIVATERES, PRIVATE_DATA -> true;
             default -> message.carriesBlocks();
         };
+    }
+
+    /**
+     * Takes the next message for a stream that has sent all earlier ones.
+     *
+     * @param resume run when a large message, which has to wait for those of other links, may go on
+     */
+    @Nullable
+    Outgoing pollForStream(Runnable resume) {
+        sent();
+        Outgoing next = control.isEmpty() ? bulk.waiting.peek() : null;
+        if (next != null && next.message().size() >= LargeArrays.LARGE) {
+            if (!budget.beginTransit(next.message().size(), resume)) {
+                return null;
+            }
+            inTransit = next.message().size();
+        }
+        return poll();
+    }
+
+    /** Notes that the stream holds no frame any more. */
+    void sent() {
+        int size = inTransit;
+        if (size > 0) {
+            inTransit = 0;
+            budget.endTransit(size);
+        }
     }
 
     @Nullable

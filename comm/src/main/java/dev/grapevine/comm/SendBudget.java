@@ -5,14 +5,27 @@ import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /** The bytes that wait in the bulk lanes of all links. A block that waits for several peers is in memory once, and counts once. */
 final class SendBudget {
+    /** Large frames in transit may take so many times the memory of waiting messages. */
+    private static final int TRANSIT = 4;
+
     private final SharedBytes bytes;
     /** How often a payload waits; with another route it is the same. */
     private final IdentityHashMap<ByteString, Integer> payloads = new IdentityHashMap<>();
 
+    private final MemoryBudget memory;
+    private final Set<Runnable> waitingLinks = new LinkedHashSet<>();
+
+    /** The bytes of large frames that the transport has not sent yet. It has a copy outside the heap for each link. */
+    private long inTransit;
+
     SendBudget(MemoryBudget memory) {
+        this.memory = memory;
         this.bytes = new SharedBytes(memory);
     }
 
@@ -35,6 +48,23 @@ final class SendBudget {
         if (payloads.computeIfPresent(payload(message), (same, times) -> times > 1 ? times - 1 : null) == null) {
             bytes.release(payload(message).size());
         }
+    }
+
+    /** Charges a large frame before the transport copies it. If there is no room, {@code resume} runs when there may be some. */
+    boolean beginTransit(int size, Runnable resume) {
+        if (inTransit > 0 && inTransit + size > TRANSIT * memory.ofEachKind()) {
+            waitingLinks.add(resume);
+            return false;
+        }
+        inTransit += size;
+        return true;
+    }
+
+    void endTransit(int size) {
+        inTransit -= size;
+        List<Runnable> resumed = List.copyOf(waitingLinks);
+        waitingLinks.clear();
+        resumed.forEach(Runnable::run);
     }
 
     private static ByteString payload(SignedGossipMessage message) {

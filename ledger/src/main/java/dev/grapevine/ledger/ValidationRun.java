@@ -14,6 +14,9 @@ public final class ValidationRun {
     /** Blocks that are examined while one is decided. */
     private static final int AHEAD = 8;
 
+    /** No block is added once those that wait have this size. */
+    private static final long AHEAD_BYTES = 16 << 20;
+
     private final BlockValidator validator;
     private final Executor workers;
     private final Deque<Examination> waiting = new ArrayDeque<>();
@@ -28,7 +31,11 @@ public final class ValidationRun {
 
     /** Whether there is room for another block. */
     public boolean hasRoom() {
-        return waiting.size() < AHEAD;
+        return waiting.size() < AHEAD
+                && waiting.stream()
+                                .mapToLong(next -> next.block().getSerializedSize())
+                                .sum()
+                        < AHEAD_BYTES;
     }
 
     /** How many blocks have been added and not decided. */

@@ -1,6 +1,8 @@
 package dev.grapevine.node;
 
 import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.proto.large.HeapNeed;
+import dev.grapevine.proto.large.LargeArrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The memory of a process for what its nodes hold for others, divided equally among them. Safe from any thread. */
@@ -9,11 +11,13 @@ final class ProcessMemory implements MemoryBudget {
     private static final int SHARE_OF_HEAP = 16;
 
     private final long ofEachKind;
+    private final long largestBlock;
     private final AtomicInteger nodes = new AtomicInteger();
 
     /** @param heap its limit, in bytes */
     ProcessMemory(long heap) {
         this.ofEachKind = heap / SHARE_OF_HEAP;
+        this.largestBlock = HeapNeed.largestBlock(heap);
     }
 
     /** There is one more node, until {@link #release}. */
@@ -28,5 +32,15 @@ final class ProcessMemory implements MemoryBudget {
     @Override
     public long ofEachKind() {
         return Math.min(AMPLE.ofEachKind(), ofEachKind / Math.max(1, nodes.get()));
+    }
+
+    @Override
+    public long largestBlock() {
+        return largestBlock;
+    }
+
+    @Override
+    public boolean isShort() {
+        return LargeArrays.ofProcess().isShort();
     }
 }

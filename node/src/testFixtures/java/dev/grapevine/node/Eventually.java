@@ -13,7 +13,12 @@ public final class Eventually {
 
     /** Returns as soon as the assertions hold. */
     public static void eventually(ThrowingCallable assertions) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        eventually(PATIENCE, assertions);
+    }
+
+    /** Returns as soon as the assertions hold, for steps that may take long on a busy machine. */
+    public static void eventually(Duration patience, ThrowingCallable assertions) {
+        long end = System.nanoTime() + patience.toNanos();
         while (true) {
             try {
                 assertions.call();

@@ -26,6 +26,10 @@ import org.slf4j.LoggerFactory;
 public final class OrdererServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OrdererServer.class);
     private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
+
+    /** The largest transaction must fit with the overhead of its frames. An eighth of the heap applies if that is less. */
+    private static final long INCOMPLETE_REQUEST_BYTES = 128L << 20;
+
     private static final long KEEP_ALIVE_FLOOR_SECONDS = 60;
     private static final long GRACE_SECONDS = 5;
 
@@ -80,7 +84,7 @@ public final class OrdererServer implements AutoCloseable {
                         orderer.service(resources.services(), mutual, ClientCertificates::current),
                         new ClientCertificates()));
         new Admission(
-                        AdmissionLimits.ofProcess(),
+                        AdmissionLimits.ofProcess(INCOMPLETE_REQUEST_BYTES),
                         (from, why) -> log.debug("Closed a client connection: client={} reason={}", from, why))
                 .guard(builder, resources.network().server());
         if (tls.isPresent()) {

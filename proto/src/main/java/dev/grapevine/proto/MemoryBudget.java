@@ -12,4 +12,14 @@ public interface MemoryBudget {
 
     /** So many bytes for each kind. */
     long ofEachKind();
+
+    /** The size of the largest block that the node commits. A larger one halts its channel. */
+    default long largestBlock() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Whether somebody waits for memory that large blocks occupy. */
+    default boolean isShort() {
+        return false;
+    }
 }

@@ -27,12 +27,24 @@ public final class Sha256 {
 
     /** SHA-256 of the concatenation of {@code parts}. */
     public static ByteString of(Iterable<ByteString> parts) {
-        MessageDigest digest = digest();
         // Straight from the bytes: a digest that is given a read-only buffer copies it first.
-        try (OutputStream input = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+        return ofWritten(input -> {
             for (ByteString part : parts) {
                 DirectBytes.write(part, input);
             }
+        });
+    }
+
+    /** Writes bytes that need not be in memory all at once. */
+    public interface Content {
+        void writeTo(OutputStream output) throws IOException;
+    }
+
+    /** SHA-256 of all that {@code content} writes. */
+    public static ByteString ofWritten(Content content) {
+        MessageDigest digest = digest();
+        try (OutputStream input = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+            content.writeTo(input);
         } catch (IOException e) {
             throw new UncheckedIOException("writing to a digest cannot fail", e);
         }

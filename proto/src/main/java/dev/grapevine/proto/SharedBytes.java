@@ -21,6 +21,11 @@ public final class SharedBytes {
         taken -= bytes;
     }
 
+    /** Returns {@link MemoryBudget#largestBlock}. */
+    public long largestBlock() {
+        return budget.largestBlock();
+    }
+
     /** How many bytes a queue may hold in all. */
     public long limit(long held) {
         return Math.max(0, budget.ofEachKind() - (taken - held)) / 2;

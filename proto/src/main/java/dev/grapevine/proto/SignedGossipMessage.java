@@ -7,6 +7,8 @@ import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
+import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.large.Ropes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -85,6 +87,9 @@ public final class SignedGossipMessage {
 
     /** A message without a signature, as Fabric sends blocks and everything whose origin the stream itself proves. */
     public static SignedGossipMessage unsigned(GossipMessage message) {
+        if (message.getSerializedSize() >= LargeArrays.LARGE) {
+            return build(Ropes.of(message), message, ByteString.EMPTY);
+        }
         ByteString payload = message.toByteString();
         return build(payload, payload.size() < LARGE_PAYLOAD ? message : sharing(payload, message), ByteString.EMPTY);
     }

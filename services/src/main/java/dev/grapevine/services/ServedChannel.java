@@ -9,6 +9,7 @@ import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
@@ -78,7 +79,7 @@ public final class ServedChannel implements EndorsingChannel {
 
     private static Block parse(ByteString bytes) {
         try {
-            return Block.parseFrom(bytes);
+            return StoredBlock.parse(bytes);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a stored block does not parse", e);
         }

@@ -3,7 +3,6 @@ package dev.grapevine.state;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Meters;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 
@@ -100,7 +99,7 @@ final class BlockAdmission {
             return;
         }
         Waiting candidate = new Waiting(block, whenRoom);
-        if (!admit(candidate)) {
+        if (!admit(candidate) && !halt.isHalted()) {
             waiting.add(candidate);
             if (waiting.size() > MAX_WAITING) {
                 waiting.remove(0);
@@ -109,13 +108,17 @@ final class BlockAdmission {
         }
     }
 
+    /** Forgets the stream's blocks after a halt. */
+    void clear() {
+        waiting.clear();
+        heldBack.clear();
+    }
+
     /** Admits waiting blocks of the stream, as far as there is room. Call it when blocks have left the buffer. */
     void roomMade() {
         size.set(buffer.size());
-        for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
-            Waiting next = each.next();
-            if (fits(next.block())) {
-                each.remove();
+        for (Waiting next : List.copyOf(waiting)) {
+            if (fits(next.block()) && waiting.remove(next)) {
                 heldBack.add(next.whenRoom());
                 context.scheduler().attempt(() -> push(next.block()));
             }
@@ -137,8 +140,10 @@ final class BlockAdmission {
             return false;
         }
         push(candidate.block());
-        heldBack.add(candidate.whenRoom());
-        releaseStreams();
+        if (!halt.isHalted()) {
+            heldBack.add(candidate.whenRoom());
+            releaseStreams();
+        }
         return true;
     }
 

@@ -6,6 +6,8 @@ import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.large.HeapNeed;
+import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,7 @@ public final class BlockPipeline implements BlockEntrance {
     private final ConfigurationGate gate;
     private final CommitPipeline commits;
     private final List<BiConsumer<BlockSource, VerifiedBlock>> onVerified = new ArrayList<>();
+    private final List<Runnable> onHalt = new ArrayList<>();
     private long programBytes;
 
     /**
@@ -83,7 +86,8 @@ public final class BlockPipeline implements BlockEntrance {
                 verify(source, number, block, whenHeld, done);
             } else {
                 // A copy, since the block may be a small slice of a large message, and only the block is counted.
-                ByteString own = ByteString.copyFrom(block.asReadOnlyByteBuffer());
+                ByteString own =
+                        block.size() < LargeArrays.LARGE ? ByteString.copyFrom(block.asReadOnlyByteBuffer()) : block;
                 awaitConfiguration(new PrematureBlocks.Held(source, number, own, early, done), height, whenHeld);
             }
         });
@@ -179,6 +183,8 @@ public final class BlockPipeline implements BlockEntrance {
     private void forget() {
         buffer.clear();
         premature.clear();
+        admission.clear();
+        onHalt.forEach(context.scheduler()::execute);
     }
 
     @Override
@@ -194,6 +200,31 @@ public final class BlockPipeline implements BlockEntrance {
     /** Why the channel commits nothing more; empty while it commits. */
     public Optional<String> haltReason() {
         return halt.reason();
+    }
+
+    /** Whether the channel commits nothing more until the peer is restarted. */
+    public boolean isHalted() {
+        return halt.isHalted();
+    }
+
+    /** Adds a listener that is told when the channel has halted or stopped. */
+    public void onHalt(Runnable listener) {
+        onHalt.add(listener);
+    }
+
+    /** Notes that an orderer offers a block that is too large to be received. Nothing proves that, so the channel does not halt for good. */
+    public void cannotReceive(long number, long size) {
+        halt.meanwhile(HeapNeed.tooLarge(number, size, context.waiting().largestBlock()));
+    }
+
+    /** The size of the largest block that this peer commits. */
+    public long largestBlock() {
+        return context.waiting().largestBlock();
+    }
+
+    /** Whether the next block is here, so that only this peer's own work keeps the chain from growing. */
+    public boolean hasWaitingBlocks() {
+        return !commits.isIdle() || buffer.peek() != null;
     }
 
     /** Adds a listener for every block that reaches stage 3, before the buffer takes or refuses the block. */

@@ -5,6 +5,7 @@ import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Call;
 import java.time.Duration;
@@ -110,6 +111,9 @@ final class CommitPipeline {
                         + " is signed by the orderers but does not continue this peer's chain: its previous hash"
                         + " differs from the hash of the last block. Compare this ledger with other peers': if it"
                         + " differs, fetch it again; if not, the ordering service has forked");
+            } else if (block.bytes().size() > context.waiting().largestBlock()) {
+                halt.because(HeapNeed.tooLarge(
+                        block.number(), block.bytes().size(), context.waiting().largestBlock()));
             } else if (!block.isConfig()) {
                 append(block);
             } else if (inFlight.isEmpty()) {

@@ -17,6 +17,9 @@ public interface OrdererStream {
         /** A serialised common.Block. */
         void onBlock(ByteString block);
 
+        /** The next block has so many bytes, which this process cannot hold. {@link #onClosed} follows. */
+        default void onTooLarge(long size) {}
+
         /** The service refused or ended the request. */
         void onStatus(Status status);
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Payload;
@@ -49,7 +50,11 @@ final class StateResponses {
     boolean handle(PkiId sender, long nonce, List<Payload> payloads) {
         Fetch fetch = table.of(sender, nonce);
         if (fetch == null) {
-            return isLate(sender, nonce);
+            boolean late = isLate(sender, nonce);
+            if (late && !payloads.isEmpty()) {
+                takeIfLarge(payloads.get(0));
+            }
+            return late;
         }
         long now = context.scheduler().nanoTime();
         table.answered(fetch);
@@ -67,6 +72,21 @@ final class StateResponses {
                     .increment();
         }
         return late;
+    }
+
+    /** A large block may take longer than the timeout every time, so it counts although it is late. Its private data is pulled separately. */
+    private void takeIfLarge(Payload payload) {
+        long number = payload.getSeqNum();
+        if (payload.getData().size() >= LargeArrays.LARGE
+                && number == blocks.buffer.next()
+                && blocks.admission.wants(number)) {
+            blocks.verify(
+                    BlockSource.STATE_TRANSFER,
+                    number,
+                    payload.getData(),
+                    () -> {},
+                    verdict -> verdict.result().accepted().ifPresent(blocks::addTransferred));
+        }
     }
 
     private void take(Fetch fetch, List<Payload> payloads, long now) {

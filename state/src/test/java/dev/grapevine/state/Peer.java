@@ -34,7 +34,18 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
     final List<Long> committed = new ArrayList<>();
     int lost;
     final RecordingMeters numbers = new RecordingMeters();
-    final SharedBytes waiting = new SharedBytes(MemoryBudget.AMPLE);
+    long largestBlock = Long.MAX_VALUE;
+    final SharedBytes waiting = new SharedBytes(new MemoryBudget() {
+        @Override
+        public long ofEachKind() {
+            return AMPLE.ofEachKind();
+        }
+
+        @Override
+        public long largestBlock() {
+            return largestBlock;
+        }
+    });
     Duration slowness = Duration.ZERO;
     boolean honest = true;
 

@@ -13,6 +13,7 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Interest;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.proto.large.Ropes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -103,11 +104,10 @@ record AnswerBuilder(UnpackedProposal call, Purpose purpose, String version, Own
                 .setChaincodeId(
                         ChaincodeID.newBuilder().setName(call.chaincode()).setVersion(version))
                 .build();
-        ByteString payload = ProposalResponsePayload.newBuilder()
+        ByteString payload = Ropes.of(ProposalResponsePayload.newBuilder()
                 .setProposalHash(call.hash())
-                .setExtension(action.toByteString())
-                .build()
-                .toByteString();
+                .setExtension(Ropes.of(action))
+                .build());
         return new Answer(
                 response,
                 Optional.of(payload),

@@ -2,10 +2,13 @@ package dev.grapevine.channel.store;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -31,6 +34,7 @@ public final class BlockStore {
     private final int maxHeld;
     private final HeldBytes memory;
     private final Aging<Long> aging;
+    private final Alarm shortage;
     private final TreeMap<Long, ByteString> headerHashes = new TreeMap<>(Long::compareUnsigned);
     private final TreeMap<Long, Held> held = new TreeMap<>(Long::compareUnsigned);
 
@@ -45,6 +49,7 @@ public final class BlockStore {
         this.window = window;
         this.maxHeld = maxHeld;
         this.memory = memory;
+        this.shortage = new Alarm(scheduler);
         this.aging = new Aging<>(scheduler, timeToLive, this::letGo, headerHashes::remove);
     }
 
@@ -69,8 +74,24 @@ public final class BlockStore {
             while (held.size() > maxHeld) {
                 letGo(held.firstKey());
             }
+            if (message.size() >= LargeArrays.LARGE) {
+                shortage.setAtLatest(LargeArrays.RETRY, this::yieldMemory);
+            }
         }
         return isNew;
+    }
+
+    /** Gives up the large blocks as soon as their memory is needed. Peers that lack them then use state transfer. */
+    private void yieldMemory() {
+        List<Long> large = held.entrySet().stream()
+                .filter(entry -> entry.getValue().message().size() >= LargeArrays.LARGE)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (memory.isShort()) {
+            large.forEach(this::letGo);
+        } else if (!large.isEmpty()) {
+            shortage.set(LargeArrays.RETRY, this::yieldMemory);
+        }
     }
 
     /** Takes note of a verified block that nobody will ask for; false if it is not new. */
@@ -104,6 +125,7 @@ public final class BlockStore {
     /** Ends expiry and lets go of everything; the store is of no use afterwards. */
     public void stop() {
         aging.stop();
+        shortage.cancel();
         numbers().forEach(this::letGo);
     }
 

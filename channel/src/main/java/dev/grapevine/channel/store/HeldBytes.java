@@ -17,6 +17,11 @@ public final class HeldBytes {
         this.memory = memory;
     }
 
+    /** Whether large items should make room for a block that arrives or is read. */
+    boolean isShort() {
+        return memory.isShort();
+    }
+
     /** The account of one held item. */
     public final class Item {
         private final long size;

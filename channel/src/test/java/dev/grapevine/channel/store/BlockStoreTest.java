@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.channel.store.BlockStore.Sighting;
+import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.stream.LongStream;
@@ -42,6 +44,31 @@ class BlockStoreTest {
         assertThat(store.numbers()).containsExactly(40L, 41L, 42L, 43L, 44L, 45L, 46L, 47L, 48L, 49L, 50L);
         assertThat(store.sighting(39, HASH)).isEqualTo(Sighting.TOO_OLD);
         assertThat(add(39)).isFalse();
+    }
+
+    @Test
+    void givesUpALargeBlockWhenItsMemoryIsNeeded() {
+        boolean[] isShort = {false};
+        HeldBytes ample = new HeldBytes(new MemoryBudget() {
+            @Override
+            public long ofEachKind() {
+                return AMPLE.ofEachKind();
+            }
+
+            @Override
+            public boolean isShort() {
+                return isShort[0];
+            }
+        });
+        BlockStore held = new BlockStore(10, 11, ample, time.newNode(), LIFE);
+        held.add(1, HASH, message(1, LargeArrays.LARGE));
+        held.add(2, HASH, message(2, 100));
+        time.runFor(Duration.ofSeconds(5));
+        assertThat(held.numbers()).containsExactly(1L, 2L);
+
+        isShort[0] = true;
+        time.runFor(LargeArrays.RETRY);
+        assertThat(held.numbers()).containsExactly(2L);
     }
 
     @Test

@@ -38,6 +38,7 @@ import org.hyperledger.fabric.protos.common.Envelope;
 final class DemoNetwork implements AutoCloseable {
     static final String CHANNEL = "demo";
     static final String CHAINCODE = "demo";
+    private static final int HEAP_MIB = 512;
     private static final int BATCH_BYTES = 90 << 20;
     /** Each envelope becomes a block of its own. */
     private static final BatchLimits BATCH = new BatchLimits(1, BATCH_BYTES, BATCH_BYTES, Duration.ofMillis(200));
@@ -51,12 +52,12 @@ final class DemoNetwork implements AutoCloseable {
     private final DefinedChaincode chaincode;
     private final Thread onExit = new Thread(this::killAll, "demo cleanup");
 
-    private DemoNetwork(Path folder, int count) throws IOException {
+    DemoNetwork(Path folder, int count, int peerHeapMebibytes) throws IOException {
         this.material = new NetworkMaterial(folder.resolve("crypto"));
         this.genesis = folder.resolve(CHANNEL + ".block");
         this.ordererPort = Ports.free();
         for (int number = 0; number < count; number++) {
-            peers.add(new DemoPeer(folder.resolve("peer" + number), Ports.free(), Ports.free()));
+            peers.add(new DemoPeer(folder.resolve("peer" + number), Ports.free(), Ports.free(), peerHeapMebibytes));
         }
         Endpoint anchor = Endpoint.parse(peers.get(0).address()).value();
         ChannelProfile channel =
@@ -83,7 +84,7 @@ final class DemoNetwork implements AutoCloseable {
                     folder + " holds the network of an earlier demo; remove it, or name another directory");
         }
         try {
-            return new DemoNetwork(folder, count);
+            return new DemoNetwork(folder, count, HEAP_MIB);
         } catch (IOException e) {
             throw new CommandFailure("cannot prepare the network in " + folder, e);
         }
@@ -105,12 +106,16 @@ final class DemoNetwork implements AutoCloseable {
 
     /** Runs this very command in another process, with the options that {@code config/launch} has for nodes. */
     static List<String> command(String... arguments) {
+        return command(HEAP_MIB, arguments);
+    }
+
+    static List<String> command(int heapMebibytes, String... arguments) {
         List<String> options = new ArrayList<>();
         System.getenv()
                 .getOrDefault("GRAPEVINE_NODE_OPTIONS", "-XX:+UseSerialGC")
                 .lines()
                 .forEach(options::add);
-        options.addAll(List.of("-XX:TieredStopAtLevel=1", "-Xmx512m"));
+        options.addAll(List.of("-XX:TieredStopAtLevel=1", "-Xmx" + heapMebibytes + "m"));
         return NodeProcess.java(Grapevine.class, options, List.of(arguments));
     }
 

@@ -14,11 +14,15 @@ final class DemoPeer extends NodeProcess {
     private final int operationsPort;
 
     /** @param folder has its configuration and its ledger; the log is beside it */
-    DemoPeer(Path folder, int port, int operationsPort) {
+    DemoPeer(Path folder, int port, int operationsPort, int heapMebibytes) {
         super(
                 folder.getFileName().toString(),
                 DemoNetwork.command(
-                        "node", "start", "--config", folder.resolve("core.yaml").toString()),
+                        heapMebibytes,
+                        "node",
+                        "start",
+                        "--config",
+                        folder.resolve("core.yaml").toString()),
                 Map.of(),
                 folder.resolveSibling(folder.getFileName() + ".log"));
         this.folder = folder;

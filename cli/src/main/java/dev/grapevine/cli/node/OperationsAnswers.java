@@ -67,6 +67,13 @@ record OperationsAnswers(String health, String metrics, String network) {
                     ""));
         }
         for (JsonNode channel : new ObjectMapper().readTree(network).path("channels")) {
+            if (!channel.path("heap_need").asText().isEmpty()) {
+                findings.add(Finding.note(
+                        "channel " + channel.path("name").asText() + " would halt at its largest blocks: "
+                                + channel.path("heap_need").asText(),
+                        "",
+                        "Give the peer that much memory, or lower AbsoluteMaxBytes in the channel's configuration."));
+            }
             channel.path("missing_private_data")
                     .forEach(collection ->
                             missing(channel.path("name").asText(), collection).ifPresent(findings::add));

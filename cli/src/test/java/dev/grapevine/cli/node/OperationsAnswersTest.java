@@ -31,6 +31,18 @@ class OperationsAnswersTest {
     }
 
     @Test
+    void tellsOfAChannelWhoseLargestBlocksNeedALargerHeap() throws IOException {
+        String network = """
+                {"channels":[{"name":"small","heap_need":""},{"name":"lab","heap_need":"needs -Xmx512m"}]}
+                """;
+
+        assertThat(new OperationsAnswers("{}", "", network).findings())
+                .extracting(Finding::level, Finding::what)
+                .containsExactly(
+                        tuple(Finding.Level.NOTE, "channel lab would halt at its largest blocks: needs -Xmx512m"));
+    }
+
+    @Test
     void tellsOfPrivateDataThatHasBeenMissingForTenMinutes() throws IOException {
         String network = """
     {"channels":[{"name":"lab","missing_private_data":[

@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.StreamEnd;
+import dev.grapevine.comm.grpc.request.ArrivingFrames;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Attributes;
@@ -18,6 +19,7 @@ final class ClientStream extends GrpcStream {
 
     private final ClientCall<ByteString, ByteString> call;
     private final HandshakeByteLimit allowance;
+    private final ArrivingFrames.Account account;
     private final Runnable released;
     private boolean identified;
     private volatile boolean finished;
@@ -27,11 +29,13 @@ final class ClientStream extends GrpcStream {
             ClientCall<ByteString, ByteString> call,
             Scheduler scheduler,
             HandshakeByteLimit allowance,
+            ArrivingFrames.Account account,
             ByteString localTlsHash,
             Runnable released) {
         super(scheduler, localTlsHash);
         this.call = call;
         this.allowance = allowance;
+        this.account = account;
         this.released = released;
     }
 
@@ -44,6 +48,7 @@ final class ClientStream extends GrpcStream {
         return new ClientCall.Listener<>() {
             @Override
             public void onMessage(ByteString frame) {
+                account.taken();
                 arrived(frame);
             }
 

@@ -3,6 +3,7 @@ package dev.grapevine.comm.grpc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.proto.DirectBytes;
+import dev.grapevine.proto.large.LargeArrays;
 import io.grpc.Drainable;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
@@ -11,12 +12,26 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Frames as they are: nothing is serialised again on its way out, nothing parsed on Netty's threads on its way in. */
 public final class FrameMarshaller implements MethodDescriptor.Marshaller<ByteString> {
     public static final FrameMarshaller INSTANCE = new FrameMarshaller();
 
+    private static final Logger LOG = LoggerFactory.getLogger(FrameMarshaller.class);
+
+    /** Stands for a frame for which there was no memory. Only its identity matters. */
+    private static final ByteString DROPPED = ByteString.copyFromUtf8("dropped");
+
     private FrameMarshaller() {}
+
+    /** Whether {@link #parse} has returned this in place of a large frame for which there was no memory. */
+    @SuppressWarnings("ReferenceEquality") // a real frame may have the same bytes
+    static boolean isDropped(ByteString frame) {
+        return frame == DROPPED;
+    }
 
     @Override
     public InputStream stream(ByteString frame) {
@@ -26,7 +41,11 @@ public final class FrameMarshaller implements MethodDescriptor.Marshaller<ByteSt
     @Override
     public ByteString parse(InputStream stream) {
         try {
-            return read(stream);
+            ByteString frame = tryRead(stream);
+            if (frame == null) {
+                LOG.debug("Dropped a large gossip message for lack of memory: bytes={}", stream.available());
+            }
+            return frame == null ? DROPPED : frame;
         } catch (IOException e) {
             throw Status.INTERNAL
                     .withDescription("cannot read a frame")
@@ -42,7 +61,19 @@ public final class FrameMarshaller implements MethodDescriptor.Marshaller<ByteSt
         if (!(stream instanceof KnownLength)) {
             return UnsafeByteOperations.unsafeWrap(stream.readAllBytes());
         }
-        byte[] bytes = new byte[stream.available()];
+        return fill(stream, new byte[stream.available()]);
+    }
+
+    /** Reads a message within the budget of {@link LargeArrays}. Returns null, and reads nothing, if that has no room. */
+    public static @Nullable ByteString tryRead(InputStream stream) throws IOException {
+        if (!(stream instanceof KnownLength)) {
+            return read(stream);
+        }
+        byte[] bytes = LargeArrays.ofProcess().tryAllocate(stream.available());
+        return bytes == null ? null : fill(stream, bytes);
+    }
+
+    private static ByteString fill(InputStream stream, byte[] bytes) throws IOException {
         int read = stream.readNBytes(bytes, 0, bytes.length);
         if (read != bytes.length) {
             throw new EOFException("the frame ends after " + read + " of " + bytes.length + " bytes");

@@ -55,6 +55,11 @@ abstract class GrpcStream implements FrameStream {
 
     /** gRPC has brought a frame; on its thread. */
     final void arrived(ByteString frame) {
+        if (FrameMarshaller.isDropped(frame)) {
+            // Gossip may lose any message, and a missing block is requested again.
+            read(1);
+            return;
+        }
         ahead.arrived(frame.size());
         scheduler.execute(() -> {
             ahead.add(frame);

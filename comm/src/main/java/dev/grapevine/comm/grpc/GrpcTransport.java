@@ -6,6 +6,7 @@ import dev.grapevine.comm.CommLimits;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.TransportConfig;
+import dev.grapevine.comm.grpc.request.ArrivingFrames;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.CallOptions;
@@ -207,8 +208,12 @@ public final class GrpcTransport implements Transport {
                 limit,
                 () -> Objects.requireNonNull(call.get())
                         .cancel("more than " + limit + " bytes before the handshake", null));
+        ArrivingFrames.Account account = ArrivingFrames.ofProcess()
+                .open(() -> scheduler.execute(
+                        () -> Objects.requireNonNull(call.get()).cancel(ArrivingFrames.NO_ROOM, null)));
         CallOptions options = CallOptions.DEFAULT
                 .withOnReadyThreshold(READY_THRESHOLD)
+                .withStreamTracerFactory(account.tracer())
                 .withStreamTracerFactory(new ClientStreamTracer.Factory() {
                     @Override
                     public ClientStreamTracer newClientStreamTracer(
@@ -218,8 +223,8 @@ public final class GrpcTransport implements Transport {
                 });
         call.set(channel.channel().newCall(GossipMethods.STREAM, options));
         ByteString ownHash = tls == null ? ByteString.EMPTY : tls.client().hash();
-        ClientStream stream =
-                new ClientStream(Objects.requireNonNull(call.get()), scheduler, allowance, ownHash, channel::release);
+        ClientStream stream = new ClientStream(
+                Objects.requireNonNull(call.get()), scheduler, allowance, account, ownHash, channel::release);
         stream.start();
         return stream;
     }

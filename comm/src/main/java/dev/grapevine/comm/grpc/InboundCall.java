@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.grpc.request.ArrivingCall;
+import dev.grapevine.comm.grpc.request.ArrivingFrames;
 import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.comm.grpc.request.SpooledFile;
 import dev.grapevine.proto.Rejection;
@@ -32,6 +33,7 @@ final class InboundCall implements ArrivingCall {
     private final InboundConnection connection;
     private final boolean introduction;
     private final Consumer<Status> reset;
+    private final ArrivingFrames.Account arriving;
     private long held = COST;
     private boolean served;
     private boolean wasServed;
@@ -58,6 +60,8 @@ final class InboundCall implements ArrivingCall {
         this.connections = connections;
         this.connection = connection;
         this.introduction = introduction;
+        this.arriving = ArrivingFrames.ofProcess()
+                .open(() -> reset.accept(Status.RESOURCE_EXHAUSTED.withDescription(ArrivingFrames.NO_ROOM)));
         this.reset = reset;
         connections.note(connection, held, 0);
     }
@@ -115,6 +119,11 @@ final class InboundCall implements ArrivingCall {
             served = true;
             wasServed = true;
         }
+    }
+
+    /** The account of the call's messages once its caller is trusted. */
+    ArrivingFrames.Account arriving() {
+        return arriving;
     }
 
     /** Whether a service has ever had a complete request of this call. */

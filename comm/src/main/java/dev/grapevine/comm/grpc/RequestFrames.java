@@ -115,6 +115,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             return;
         }
         request.end();
+        request.arriving().close();
         // A client can also make us reset a stream, with an invalid frame.
         if ((request.isCancelled() || stream.isResetSent()) && !request.wasServed() && !connection.isAuthenticated()) {
             countReset();
@@ -178,6 +179,9 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             throws Http2Exception {
         InboundCall request = connection.requests.get(streamId);
         if (request == null || request.isTrusted()) {
+            if (request != null) {
+                request.arriving().received(data.readableBytes());
+            }
             return super.onDataRead(context, streamId, data, padding, endOfStream);
         }
         if (!request.bring(

@@ -38,6 +38,7 @@ final class ServerStream extends GrpcStream {
         return new ServerCall.Listener<>() {
             @Override
             public void onMessage(ByteString frame) {
+                request.arriving().taken();
                 arrived(frame);
             }
 

@@ -2,7 +2,9 @@ package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -15,6 +17,7 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.large.LargeArrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +25,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
@@ -64,6 +66,9 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * <p>Safe from any thread.
  */
 public final class ChannelLedger {
+    /** A read waits about five seconds for the memory of a large block. */
+    private static final int ATTEMPTS = 50;
+
     /** No result is added to a page of this size. */
     static final long PAGE_BYTES = 2 << 20;
 
@@ -235,23 +240,39 @@ public final class ChannelLedger {
 
     /** A block; empty if there is none of that number yet, or if it lies before the first stored block. */
     public CompletableFuture<Optional<CommittedBlock>> block(long number) {
-        return ask(() -> ledger.chain().block(number).map(stored -> {
-            try {
-                return CommittedBlock.of(Block.parseFrom(stored));
-            } catch (InvalidProtocolBufferException e) {
-                throw new IllegalStateException("block " + number + " does not parse", e);
+        return askForBlock(
+                ATTEMPTS,
+                () -> ledger.chain().block(number).map(stored -> {
+                    try {
+                        return CommittedBlock.of(StoredBlock.parse(stored));
+                    } catch (InvalidProtocolBufferException e) {
+                        throw new IllegalStateException("block " + number + " does not parse", e);
+                    }
+                }));
+    }
+
+    /** Repeats a read while other large blocks occupy the memory. */
+    private <T> CompletableFuture<T> askForBlock(int attempts, Supplier<T> read) {
+        return ask(read).exceptionallyCompose(failure -> {
+            if (attempts == 1 || !(failure.getCause() instanceof MemoryShortException)) {
+                return CompletableFuture.failedFuture(failure);
             }
-        }));
+            CompletableFuture<Boolean> pause = new CompletableFuture<>();
+            LargeArrays.retryLater(() -> pause.complete(true));
+            return pause.thenCompose(over -> askForBlock(attempts - 1, read));
+        });
     }
 
     /** The first transaction with this id; empty if there is none. */
     public CompletableFuture<Optional<CommittedTransaction>> transaction(String id) {
-        return ask(() -> ledger.chain()
-                .transaction(id)
-                .map(stored -> TransactionReader.read(
-                        stored.envelope(),
-                        new Height(stored.block(), stored.index()),
-                        TxValidationCode.forNumber(stored.code()))));
+        return askForBlock(
+                ATTEMPTS,
+                () -> ledger.chain()
+                        .transaction(id)
+                        .map(stored -> TransactionReader.read(
+                                stored.envelope(),
+                                new Height(stored.block(), stored.index()),
+                                TxValidationCode.forNumber(stored.code()))));
     }
 
     /**

@@ -2,8 +2,11 @@ package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.ledger.blockstore.StoredBlock;
+import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
@@ -11,7 +14,6 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.hyperledger.fabric.protos.common.Block;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -123,9 +125,13 @@ final class StreamReader<T> implements Flow.Subscription {
                     .block(number)
                     .orElseThrow(() -> new IllegalStateException("block " + number + " of " + ledger.channel()
                             + " is not available: this ledger starts at a later block"));
-            elements.addAll(stream.content().of(CommittedBlock.of(Block.parseFrom(stored)), (int) next.transaction()));
+            elements.addAll(
+                    stream.content().of(CommittedBlock.of(StoredBlock.parse(stored)), (int) next.transaction()));
             next = Height.ofBlock(number + 1);
             return true;
+        } catch (MemoryShortException e) {
+            LargeArrays.retryLater(this::wake);
+            return false;
         } catch (InvalidProtocolBufferException | RuntimeException e) {
             if (!ledger.isClosed()) {
                 fail(e);

@@ -31,6 +31,7 @@ import org.rocksdb.WriteBatch;
 
 /** One chain's blocks, the indexes over them, and the notes about the chain. */
 public final class BlockStore extends ChannelDatabase {
+    private final BlockRows rows = new BlockRows(this);
     private volatile ChainInfo base = ChainInfo.NONE;
     private long height;
     private final PreResetHeight preReset;
@@ -151,6 +152,7 @@ public final class BlockStore extends ChannelDatabase {
         ChainTruncation truncation = new ChainTruncation(this);
         forgetHeight();
         truncation.removeBlocks(newHeight);
+        rows.forget();
         height = newHeight;
         truncation.cleanIndexes();
         sync();
@@ -168,10 +170,17 @@ public final class BlockStore extends ChannelDatabase {
         });
     }
 
-    /** A serialised block as it is served: with our verdict, if there is one yet. */
+    /** A serialised block as it is served: with our verdict, if there is one yet. This waits for memory, so pools read from {@link Chain}. */
     public Optional<ByteString> block(long number) {
-        return get(Table.BLOCKS, Keys.number(number))
-                .map(UnsafeByteOperations::unsafeWrap)
+        return served(number, rows.awaitRead(number));
+    }
+
+    BlockRows rows() {
+        return rows;
+    }
+
+    Optional<ByteString> served(long number, Optional<byte[]> row) {
+        return row.map(UnsafeByteOperations::unsafeWrap)
                 .map(block -> get(Table.VERDICTS, Keys.number(number))
                         .map(verdict -> judged(number, block, verdict))
                         .orElse(block));
@@ -267,7 +276,7 @@ public final class BlockStore extends ChannelDatabase {
 
     public Block parse(long number, ByteString stored) {
         try {
-            return Block.parseFrom(stored);
+            return StoredBlock.parse(stored);
         } catch (InvalidProtocolBufferException e) {
             throw damaged("block " + number + " does not parse", e);
         }
@@ -319,7 +328,7 @@ public final class BlockStore extends ChannelDatabase {
 
     private static void put(RocksTables open, WriteBatch batch, Block block) throws RocksDBException {
         byte[] number = Keys.number(block.getHeader().getNumber());
-        batch.put(open.of(Table.BLOCKS), number, StoredBlock.of(block).toByteArray());
+        BlockRows.put(open, batch, StoredBlock.of(block));
         batch.put(open.of(Table.HASHES), BlockHash.ofHeader(block.getHeader()).toByteArray(), number);
         if (StoredBlock.isConfiguration(block)) {
             batch.put(open.of(Table.NOTES), ChainKeys.LAST_CONFIG, number);

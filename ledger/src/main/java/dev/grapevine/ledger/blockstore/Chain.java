@@ -3,19 +3,22 @@ package dev.grapevine.ledger.blockstore;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.LedgerException;
-import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockHeader;
 
 /**
  * A chain for readers: the durable blocks, in the form in which they are served. Every method reads from disk and blocks
  * its thread; any thread may call, the node's loop should not.
  *
  * <p>All methods throw {@link LedgerException} if the disk fails or what it holds is damaged, and {@link
- * IllegalStateException} once the ledger is closed.
+ * IllegalStateException} once the ledger is closed. Those that read blocks throw {@link MemoryShortException} while a large block finds no
+ * memory.
  */
 public final class Chain {
     /** How far back a chain is checked when it is opened: so many blocks, or fewer large ones, so that a start does not read gigabytes. */
@@ -78,13 +81,18 @@ public final class Chain {
         // The block is missing only if the chain has grown and was pruned meanwhile.
         return now.height() == base.height()
                 ? base
-                : block(now.height() - 1)
-                        .map(last -> store.parse(now.height() - 1, last).getHeader())
+                : header(now.height() - 1)
                         .map(header -> new ChainInfo(now.height(), now.hash(), header.getPreviousHash()))
                         .orElseGet(() -> {
                             requirePruned(now.height() - 1);
                             return info();
                         });
+    }
+
+    private Optional<BlockHeader> header(long number) {
+        return store.rows()
+                .largeHeader(number)
+                .or(() -> block(number).map(block -> store.parse(number, block).getHeader()));
     }
 
     private void requirePruned(long missing) {
@@ -95,7 +103,7 @@ public final class Chain {
 
     /** The serialised common.Block of this number (unsigned). */
     public Optional<ByteString> block(long number) {
-        return isHere(number) ? store.block(number) : Optional.empty();
+        return isHere(number) ? store.served(number, store.rows().read(number)) : Optional.empty();
     }
 
     /** The serialised common.Block with this header hash. */
@@ -111,13 +119,15 @@ public final class Chain {
     /** The (first) transaction of this id. */
     public Optional<StoredTransaction> transaction(String transactionId) {
         return position(transactionId).flatMap(position -> {
-            Optional<byte[]> row = store.get(Table.BLOCKS, Keys.number(position.block()));
+            Optional<byte[]> row = store.rows().read(position.block());
             if (row.isEmpty()) {
                 requirePruned(position.block());
             }
             return row.map(block -> store.transactions(position.block(), block).get(position.index()))
                     .map(envelope -> new StoredTransaction(
-                            ByteString.copyFrom(envelope.asReadOnlyByteBuffer()),
+                            envelope.size() < LargeArrays.LARGE
+                                    ? ByteString.copyFrom(envelope.asReadOnlyByteBuffer())
+                                    : envelope,
                             position.block(),
                             position.index(),
                             code(position)));
@@ -146,13 +156,16 @@ public final class Chain {
 
     /**
      * Consecutive serialised blocks from {@code first} on, up to and including {@code last}, as far as they are stored and fit
-     * {@code maxBytes}; at least one if there is one.
+     * {@code maxBytes}; at least one if there is one. A large block is only returned as the first.
      */
     public List<ByteString> blocks(long first, long last, long maxBytes) {
         List<ByteString> found = new ArrayList<>();
         long bytes = 0;
         long number = first;
         while (Long.compareUnsigned(number, last) <= 0 && isHere(number)) {
+            if (!found.isEmpty() && store.rows().largeSize(number) > 0) {
+                break;
+            }
             ByteString block = block(number).orElse(null);
             if (block == null) {
                 requirePruned(number);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.FieldCursor;
 import dev.grapevine.crypto.TransactionHeader;
+import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -50,6 +51,22 @@ public final class StoredBlock {
         byte[] filter = new byte[transactions];
         Arrays.fill(filter, NOT_VALIDATED);
         return ByteString.copyFrom(filter);
+    }
+
+    /** Parses a block as it is stored or served. The transactions of a large block share its memory. */
+    public static Block parse(ByteString stored) throws InvalidProtocolBufferException {
+        if (stored.size() < LargeArrays.LARGE) {
+            return Block.parseFrom(stored);
+        }
+        // A served block consists of several arrays, and Java's parser would copy every field out of those.
+        Block.Builder block = Block.newBuilder().setData(BlockData.newBuilder().addAllData(transactions(stored)));
+        for (ByteString header : values(stored, Block.HEADER_FIELD_NUMBER)) {
+            block.mergeHeader(BlockHeader.parseFrom(header));
+        }
+        for (ByteString metadata : values(stored, Block.METADATA_FIELD_NUMBER)) {
+            block.mergeMetadata(BlockMetadata.parseFrom(metadata));
+        }
+        return block.build();
     }
 
     /** Finds the transactions of a stored block by their lengths, without copying them. */

@@ -226,6 +226,8 @@ public abstract class ChannelDatabase implements AutoCloseable {
                 writeFiles(same -> {
                     open.db().write(unsynced, batch);
                     if (batch.getDataSize() >= LARGE_BATCH_BYTES) {
+                        // The flush makes further copies, so this one is freed first.
+                        batch.close();
                         open.writeTables(true);
                     }
                 });

@@ -1,12 +1,17 @@
 package dev.grapevine.ledger.rocks;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Expiry;
+import dev.grapevine.proto.large.LargeArrays;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 
 /** How the world state and its indexes are written down. Keys sort as Fabric's do, so that a snapshot is one pass over them. */
 public final class StateKeys {
@@ -65,6 +70,22 @@ public final class StateKeys {
         return bytes;
     }
 
+    /** Adds the row of an entry to a batch. A large value is not copied on the heap. */
+    public static void put(WriteBatch batch, ColumnFamilyHandle table, byte[] key, StateEntry entry)
+            throws RocksDBException {
+        if (entry.value().size() < LargeArrays.LARGE) {
+            batch.put(table, key, value(entry));
+        } else {
+            byte[] start = value(new StateEntry(ByteString.EMPTY, entry.metadata(), entry.version()));
+            LargeRows.put(
+                    batch,
+                    table,
+                    key,
+                    start.length + entry.value().size(),
+                    row -> entry.value().copyTo(row.put(start)));
+        }
+    }
+
     public static Height version(byte[] value) {
         return Height.parse(ByteString.copyFrom(value, 0, versionSize(value)));
     }
@@ -78,8 +99,11 @@ public final class StateKeys {
         int version = versionSize(value);
         int metadata = ByteBuffer.wrap(value).getInt(version);
         int start = version + Integer.BYTES;
+        int size = value.length - start - metadata;
         return new StateEntry(
-                ByteString.copyFrom(value, start + metadata, value.length - start - metadata),
+                size < LargeArrays.LARGE
+                        ? ByteString.copyFrom(value, start + metadata, size)
+                        : UnsafeByteOperations.unsafeWrap(value, start + metadata, size),
                 ByteString.copyFrom(value, start, metadata),
                 version(value));
     }

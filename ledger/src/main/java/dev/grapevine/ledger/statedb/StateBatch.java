@@ -70,7 +70,7 @@ final class StateBatch {
         if (entry.isDeletion()) {
             batch.delete(open.of(Table.STATE), key);
         } else {
-            batch.put(open.of(Table.STATE), key, StateKeys.value(entry));
+            StateKeys.put(batch, open.of(Table.STATE), key, entry);
         }
     }
 

@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.proto.DirectBytes;
 import dev.grapevine.proto.Sha256;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -31,7 +33,11 @@ public final class CommitHash {
      * @param previous the hash of the block before; empty for block 1
      */
     public static ByteString of(ByteString codes, Updates updates, ByteString previous) {
-        return Sha256.of(size(codes.size()), codes, serialise(updates), previous);
+        return Sha256.ofWritten(digest -> {
+            DirectBytes.write(size(codes.size()).concat(codes), digest);
+            serialise(updates, digest);
+            DirectBytes.write(previous, digest);
+        });
     }
 
     private static ByteString size(int size) {
@@ -47,28 +53,22 @@ public final class CommitHash {
     }
 
     /** A message of repeated writes. Chaincode and collection are named at their first key only; the configuration is left out. */
-    static ByteString serialise(Updates updates) {
-        ByteString.Output output = ByteString.newOutput();
+    static void serialise(Updates updates, OutputStream output) throws IOException {
         CodedOutputStream coded = CodedOutputStream.newInstance(output);
-        try {
-            ByteString last = ByteString.EMPTY;
-            for (Map.Entry<Space, NavigableMap<ByteString, StateEntry>> space :
-                    updates.spaces().entrySet()) {
-                ByteString namespace = space.getKey().namespace();
-                if (!namespace.isEmpty()) {
-                    write(
-                            coded,
-                            namespace.equals(last) ? ByteString.EMPTY : namespace,
-                            space.getKey().collection(),
-                            space.getValue());
-                }
-                last = namespace;
+        ByteString last = ByteString.EMPTY;
+        for (Map.Entry<Space, NavigableMap<ByteString, StateEntry>> space :
+                updates.spaces().entrySet()) {
+            ByteString namespace = space.getKey().namespace();
+            if (!namespace.isEmpty()) {
+                write(
+                        coded,
+                        namespace.equals(last) ? ByteString.EMPTY : namespace,
+                        space.getKey().collection(),
+                        space.getValue());
             }
-            coded.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory cannot fail", e);
+            last = namespace;
         }
-        return output.toByteString();
+        coded.flush();
     }
 
     private static void write(

@@ -1,9 +1,9 @@
 package dev.grapevine.peer.agreement;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.blockstore.StoredBlock;
 import java.io.IOException;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
@@ -22,9 +22,7 @@ record BlockResult(long number, ByteString headerHash, ClaimedVerdict verdict) {
 
     /** Returns the result in a served block, or nothing if the block has another number or is not validated. Not for the event loop. */
     static Optional<BlockResult> parse(long number, ByteString served) throws IOException {
-        CodedInputStream input = served.newCodedInput();
-        input.enableAliasing(true);
-        Block block = Block.parseFrom(input);
+        Block block = StoredBlock.parse(served);
         if (block.getHeader().getNumber() != number || !ClaimedVerdict.isValidated(block)) {
             return Optional.empty();
         }

@@ -1,10 +1,11 @@
 package dev.grapevine.peer.orderer;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.comm.grpc.request.ArrivingFrames;
 import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.MalformedMessageException;
+import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
@@ -16,25 +17,32 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 
 /** One Deliver stream and the connection under it. Commands come from the loop, gRPC's callbacks from Netty's threads. */
 final class GrpcOrdererStream implements OrdererStream {
-    private static final MethodDescriptor<Envelope, ByteString> DELIVER =
+    private static final MethodDescriptor<Envelope, ArrivedFrame> DELIVER =
             AtomicBroadcastGrpc.getDeliverMethod().toBuilder(
-                            AtomicBroadcastGrpc.getDeliverMethod().getRequestMarshaller(), FrameMarshaller.INSTANCE)
+                            AtomicBroadcastGrpc.getDeliverMethod().getRequestMarshaller(), ArrivedFrame.MARSHALLER)
                     .build();
+
+    /** gRPC refuses a message by its header, before it buffers any of it, and gives the limit and the size only in this text. */
+    private static final Pattern TOO_LARGE = Pattern.compile("exceeds maximum size (\\d{1,10}): (\\d{1,10})");
 
     private final ManagedChannel channel;
     private final OrdererEndpoint endpoint;
     private final Scheduler loop;
     private final Duration patience;
     private final Listener listener;
-    private final ClientCall<Envelope, ByteString> call;
+    private final ClientCall<Envelope, ArrivedFrame> call;
     private final Alarm deadline;
     private final SignsOfLife life;
+    private final ArrivingFrames.Account account;
     private boolean ended;
 
     /** @param patience how long the node may take to answer, when it is dialled and whenever it has been silent for as long */
@@ -48,7 +56,9 @@ final class GrpcOrdererStream implements OrdererStream {
         this.patience = patience;
         this.life = new SignsOfLife(
                 channel, loop, patience, () -> end(endpoint + " did not respond within " + GoDuration.text(patience)));
-        this.call = channel.newCall(DELIVER, CallOptions.DEFAULT.withStreamTracerFactory(life));
+        this.account = ArrivingFrames.ofProcess().open(() -> onLoop(() -> end(ArrivingFrames.NO_ROOM)));
+        this.call = channel.newCall(
+                DELIVER, CallOptions.DEFAULT.withStreamTracerFactory(life).withStreamTracerFactory(account.tracer()));
     }
 
     void start(Envelope seek) {
@@ -102,6 +112,34 @@ final class GrpcOrdererStream implements OrdererStream {
         });
     }
 
+    private void receive(ArrivedFrame frame) {
+        ByteString response = null;
+        try {
+            response = ended ? null : frame.tryRead();
+        } catch (IOException e) {
+            end(endpoint + " sent a response that cannot be read: " + e.getMessage());
+        }
+        if (response == null && !ended) {
+            new Alarm(loop).set(LargeArrays.RETRY, () -> receive(frame));
+            return;
+        }
+        frame.close();
+        account.taken();
+        if (response != null) {
+            onFrame(response);
+        }
+    }
+
+    private void closed(Status status) {
+        Matcher tooLarge = TOO_LARGE.matcher(String.valueOf(status.getDescription()));
+        if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                && tooLarge.find()
+                && Long.parseLong(tooLarge.group(1)) == LargeArrays.ofProcess().limit()) {
+            listener.onTooLarge(Long.parseLong(tooLarge.group(2)));
+        }
+        end(endpoint + " closed the stream: " + Reasons.of(status));
+    }
+
     private void onFrame(ByteString response) {
         try {
             DeliverFrame frame = DeliverFrame.parse(response);
@@ -115,15 +153,15 @@ final class GrpcOrdererStream implements OrdererStream {
         }
     }
 
-    private final class Callbacks extends ClientCall.Listener<ByteString> {
+    private final class Callbacks extends ClientCall.Listener<ArrivedFrame> {
         @Override
-        public void onMessage(ByteString response) {
-            onLoop(() -> onFrame(response));
+        public void onMessage(ArrivedFrame response) {
+            loop.execute(() -> receive(response));
         }
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            onLoop(() -> end(endpoint + " closed the stream: " + Reasons.of(status)));
+            onLoop(() -> closed(status));
         }
     }
 }

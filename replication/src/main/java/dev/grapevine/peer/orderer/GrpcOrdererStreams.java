@@ -4,6 +4,7 @@ import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
@@ -93,7 +94,8 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
                 .eventLoopGroup(network.group())
                 .channelType(network.client())
                 .directExecutor()
-                .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                .maxInboundMessageSize((int)
+                        Math.min(MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit()))
                 .flowControlWindow(window())
                 .keepAliveTime(config.keepaliveInterval().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(config.keepaliveTimeout().toMillis(), TimeUnit.MILLISECONDS)

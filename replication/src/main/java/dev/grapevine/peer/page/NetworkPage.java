@@ -7,6 +7,7 @@ import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedBlock;
 import dev.grapevine.ledger.access.CommittedTransaction;
+import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.operations.HealthCheck;
 import dev.grapevine.node.operations.JsonObject;
@@ -141,6 +142,7 @@ public final class NetworkPage implements Page {
             json.writeStringField("leader", channel.leader().map(PkiId::hex).orElse(""));
             json.writeStringField("orderer", channel.orderer().orElse(""));
             json.writeStringField("halted", channel.halted().orElse(""));
+            json.writeStringField("heap_need", channel.heapNeed().orElse(""));
             writeNumbers(json, "heights", channel.heights(), PkiId::hex);
             json.writeArrayFieldStart("gone");
             for (PkiId peer : channel.gone()) {
@@ -211,6 +213,9 @@ public final class NetworkPage implements Page {
             String text = before.get(number);
             if (text == null) {
                 Optional<CommittedBlock> block = ledger.block(number)
+                        .exceptionallyCompose(failure -> failure.getCause() instanceof MemoryShortException
+                                ? CompletableFuture.completedFuture(Optional.empty())
+                                : CompletableFuture.failedFuture(failure))
                         .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
                         .join();
                 if (block.isEmpty()) {

@@ -58,6 +58,7 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
      * @param handedOn the newest block that this peer has handed to each other one
      * @param missing the collections that lack private data
      * @param agreement how this peer's validation results compare with other peers'
+     * @param heapNeed which heap the channel's largest blocks need; empty if the present heap is enough
      */
     public record Channel(
             ChannelId id,
@@ -70,7 +71,36 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
             Map<Long, BlockOrigin> origins,
             Map<PkiId, Long> handedOn,
             List<MissingCollection> missing,
-            ChannelAgreement agreement) {
+            ChannelAgreement agreement,
+            Optional<String> heapNeed) {
+        /** A channel whose blocks fit the heap. */
+        public Channel(
+                ChannelId id,
+                long configuration,
+                Optional<PkiId> leader,
+                Optional<String> orderer,
+                Optional<String> halted,
+                Map<PkiId, Long> heights,
+                List<PkiId> gone,
+                Map<Long, BlockOrigin> origins,
+                Map<PkiId, Long> handedOn,
+                List<MissingCollection> missing,
+                ChannelAgreement agreement) {
+            this(
+                    id,
+                    configuration,
+                    leader,
+                    orderer,
+                    halted,
+                    heights,
+                    gone,
+                    origins,
+                    handedOn,
+                    missing,
+                    agreement,
+                    Optional.empty());
+        }
+
         public Channel {
             heights = Map.copyOf(heights);
             gone = List.copyOf(gone);
@@ -125,6 +155,7 @@ public record NetworkView(PkiId self, List<Peer> peers, List<Channel> channels) 
                 joined.origins(),
                 joined.handedOn(),
                 joined.privateData().map(PrivateDataExchange::missing).orElse(List.of()),
-                joined.agreement().report());
+                joined.agreement().report(),
+                joined.heapNeed());
     }
 }

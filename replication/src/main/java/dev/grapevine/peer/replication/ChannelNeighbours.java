@@ -17,7 +17,7 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
  * The other peers of a channel, as state transfer and leader election want to see them.
  *
  * @param noticesFailures whether we notice within seconds that another peer has failed
- * @param valid whether our own certificate is good now, and its key can sign
+ * @param valid whether our own certificate is good now, its key can sign, and the channel has not halted
  */
 record ChannelNeighbours(
         GossipChannel channel,

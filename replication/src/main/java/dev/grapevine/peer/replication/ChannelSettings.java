@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param lyingOrderers how many of them may do anything at once without harm: less than a third under BFT, none otherwise
  * @param maintenance whether the ordering service is in maintenance mode, in which it serves no peers
  * @param tlsRoots PEM certificates of the TLS authorities of the application organisations
+ * @param absoluteMaxBytes the most bytes of transactions in a block; 0 if that is not known
  */
 public record ChannelSettings(
         ChannelId channel,
@@ -31,7 +32,21 @@ public record ChannelSettings(
         List<OrdererEndpoint> orderers,
         int lyingOrderers,
         boolean maintenance,
-        List<ByteString> tlsRoots) {
+        List<ByteString> tlsRoots,
+        long absoluteMaxBytes) {
+    /** The settings of a channel whose blocks have no known limit. */
+    public ChannelSettings(
+            ChannelId channel,
+            long sequence,
+            long block,
+            Map<MspId, List<AnchorPeer>> organisations,
+            List<OrdererEndpoint> orderers,
+            int lyingOrderers,
+            boolean maintenance,
+            List<ByteString> tlsRoots) {
+        this(channel, sequence, block, organisations, orderers, lyingOrderers, maintenance, tlsRoots, 0);
+    }
+
     public ChannelSettings {
         organisations = Collections.unmodifiableMap(new TreeMap<>(organisations));
         orderers = List.copyOf(orderers);

@@ -17,6 +17,7 @@ import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RemoteKey;
+import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.SigningQueue;
 import dev.grapevine.state.BlockAttachments;
@@ -95,7 +96,8 @@ public final class JoinedChannel {
                 ports.self().mspId(),
                 new SigningQueue(ports.scheduler(), ports.self()),
                 peer.discovery().noticesFailures(),
-                () -> isValid(peer.identities(), ports.self().pkiId())
+                () -> !blocks.isHalted()
+                        && isValid(peer.identities(), ports.self().pkiId())
                         && ports.self().remoteKey().flatMap(RemoteKey::outage).isEmpty());
         this.privateData =
                 Optional.ofNullable(privateLedger).map(stored -> PrivateDataWiring.of(peer, stored, gossip, blocks));
@@ -166,12 +168,14 @@ public final class JoinedChannel {
         blocks.onCommit(block -> deliver.exists(block.number()));
         blocks.onCommit(commits::tell);
         blocks.onLost(this::fetchAgain);
+        blocks.onHalt(this::halted);
         state.onStranded(this::fetchAgain);
         state.onLagChange(() -> {
             adjustDelivery();
             lags.tell(state.lag());
         });
         configuration.onApplied(JoinedChannel::logOrganisations);
+        configuration.onApplied(settings -> warnOfSmallHeap());
         configuration.onApplied(settings -> gossip.configure(settings.joinMessage()));
         configuration.onApplied(settings -> peer.discovery().connectToAnchors(id, settings.anchors()));
         configuration.onApplied(settings -> gossip.configurationApplied());
@@ -265,7 +269,7 @@ public final class JoinedChannel {
     }
 
     private void adjustDelivery() {
-        if (!leads && !state.needsOrderer()) {
+        if (blocks.isHalted() || (!leads && !state.needsOrderer())) {
             deliver.stop();
         } else if (!deliver.isRunning()) {
             deliver.start();
@@ -287,12 +291,33 @@ public final class JoinedChannel {
         }
     }
 
+    /** The stream would only occupy memory, and another peer of the organisation may be able to go on. */
+    private void halted() {
+        if (deliver.isRunning()) {
+            deliver.stop();
+            yieldLeadership();
+        }
+    }
+
+    private void warnOfSmallHeap() {
+        heapNeed()
+                .ifPresent(need -> log.warn(
+                        "Heap is too small for the largest blocks, which would halt the channel: channel={} reason={}",
+                        id,
+                        need));
+    }
+
     private void yieldLeadership() {
         election.yieldLeadership();
     }
 
     public ChannelId id() {
         return id;
+    }
+
+    /** Says which heap the channel's largest blocks need; empty if the present heap is enough. */
+    public Optional<String> heapNeed() {
+        return HeapNeed.ofChannel(settings().absoluteMaxBytes(), blocks.largestBlock());
     }
 
     /** The way of the channel's blocks. */

@@ -43,6 +43,11 @@ record OrderedBlocks(BlockPipeline blocks, StateTransfer state, Ledger ledger, C
     }
 
     @Override
+    public void cannotReceive(long number, long size) {
+        blocks.cannotReceive(number, size);
+    }
+
+    @Override
     public void ended() {
         state.endStream();
     }

@@ -38,7 +38,10 @@ final class ConfiguredSettings {
                 OrdererEndpoint.of(config),
                 liars(config),
                 config.orderer().filter(OrdererSection::maintenance).isPresent(),
-                roots);
+                roots,
+                config.orderer()
+                        .map(orderer -> orderer.batch().absoluteMaxBytes())
+                        .orElse(0L));
     }
 
     /** A BFT ordering service of n consenters stands (n - 1) / 3 of them that do anything at all. */

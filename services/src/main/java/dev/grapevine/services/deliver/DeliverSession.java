@@ -1,15 +1,21 @@
 package dev.grapevine.services.deliver;
 
+import com.google.protobuf.MessageLite;
 import dev.grapevine.crypto.TransactionHeader;
+import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.deliver.SeekParser.RefusedSeek;
 import dev.grapevine.services.deliver.SeekParser.Seek;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.hyperledger.fabric.protos.common.Block;
@@ -27,6 +33,8 @@ import org.slf4j.LoggerFactory;
 final class DeliverSession<R> implements StreamObserver<Envelope> {
     private static final Logger log = LoggerFactory.getLogger(DeliverSession.class);
 
+    private static final Duration LONGEST_TURN = Duration.ofSeconds(10);
+
     private final ServerCallStreamObserver<R> client;
     private final DeliverService.Responses<R> responses;
     private final SeekParser parser;
@@ -34,6 +42,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
     private final Executor executor;
     private final AtomicInteger wakeUps = new AtomicInteger();
     private final AtomicReference<@Nullable Envelope> request = new AtomicReference<>();
+    private final AtomicBoolean retrying = new AtomicBoolean();
     private volatile boolean cancelled;
     private volatile boolean noMoreRequests;
 
@@ -44,6 +53,11 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
     private @Nullable AuthorisedReader reader;
     private @Nullable Runnable unsubscribe;
     private DeliverService.@Nullable Hold hold;
+    private LargeResponses.@Nullable Turn turn;
+
+    /** The size of the next response, if it has to wait for its turn; otherwise 0. */
+    private int waitingBytes;
+
     private boolean ended;
 
     DeliverSession(
@@ -104,6 +118,8 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
         while (true) {
             try {
                 advance();
+            } catch (MemoryShortException e) {
+                retryLater();
             } catch (RuntimeException e) {
                 log.warn("A Deliver stream failed", e);
                 end(Status.INTERNAL_SERVER_ERROR);
@@ -115,7 +131,39 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
         }
     }
 
+    private void retryLater() {
+        if (!retrying.getAndSet(true)) {
+            LargeArrays.retryLater(() -> {
+                retrying.set(false);
+                wake();
+            });
+        }
+    }
+
+    /** Whether a response of this size may be sent now. Otherwise the pump is woken again. */
+    private boolean takeTurn(int bytes) {
+        if (bytes >= LargeArrays.LARGE && turn == null) {
+            turn = LargeResponses.ofProcess().begin(bytes, LONGEST_TURN).orElse(null);
+            if (turn == null) {
+                waitingBytes = bytes;
+                retryLater();
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void endTurn() {
+        if (turn != null) {
+            turn.end();
+            turn = null;
+        }
+    }
+
     private void advance() {
+        if (turn != null && (cancelled || client.isReady())) {
+            endTurn();
+        }
         if (ended) {
             return;
         }
@@ -132,7 +180,8 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
         while (current != null && client.isReady() && !cancelled && sendNext(current)) {
             current = seek;
         }
-        if (seek == null && !ended && noMoreRequests && request.get() == null) {
+        if (seek == null && !ended && noMoreRequests && request.get() == null && (turn == null || client.isReady())) {
+            endTurn();
             ended = true;
             client.onCompleted();
         }
@@ -191,13 +240,22 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             end(Status.FORBIDDEN);
             return false;
         }
+        endTurn();
+        if (!takeTurn(waitingBytes)) {
+            return false;
+        }
         Optional<Block> block = unlessPruned(chain);
         if (block.isEmpty()) {
             end(Status.NOT_FOUND);
             return false;
         }
-        client.onNext(
-                responses.block(SeekContent.of(block.get(), current.info().getContentType()), chain, current.signed()));
+        R response =
+                responses.block(SeekContent.of(block.get(), current.info().getContentType()), chain, current.signed());
+        if (response instanceof MessageLite message && !takeTurn(message.getSerializedSize())) {
+            return false;
+        }
+        waitingBytes = 0;
+        client.onNext(response);
         next++;
         if (next == 0 || range.isBeyond(next)) {
             finishSeek();
@@ -233,6 +291,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             client.onNext(responses.status(status));
             client.onCompleted();
         }
+        endTurn();
     }
 
     private void endHold() {

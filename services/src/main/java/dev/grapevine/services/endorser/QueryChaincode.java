@@ -4,20 +4,25 @@ import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static dev.grapevine.services.endorser.SystemChaincode.success;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.CodedInputStream;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainInfo;
+import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.large.Ropes;
 import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.peer.ProcessedTransaction;
@@ -26,12 +31,35 @@ import org.hyperledger.fabric.protos.peer.Response;
 /** QSCC: queries on a channel's ledger. */
 record QueryChaincode(ServedChannels channels, AccessControl access) implements SystemChaincode {
     static final String NAME = "qscc";
+    /** The end of the call is not visible here, so a large answer is charged for a fixed time. */
+    private static final Duration TURN = Duration.ofMillis(500);
+
     private static final long LAST = -1;
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
     @Override
     public CompletableFuture<Response> invoke(UnpackedProposal proposal) {
-        return CompletableFuture.completedFuture(answer(proposal));
+        try {
+            return CompletableFuture.completedFuture(withinBudget(answer(proposal)));
+        } catch (MemoryShortException e) {
+            return CompletableFuture.completedFuture(error(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** A proposal response contains the payload twice, once as part of what is signed. */
+    private static Response withinBudget(Response response) {
+        int size = response.getPayload().size();
+        if (size < LargeArrays.LARGE) {
+            return response;
+        }
+        LargeResponses budget = LargeResponses.ofProcess();
+        if (2L * size > budget.limit()) {
+            return error("the answer has " + size + " bytes, and this peer's limit is " + budget.limit() / 2
+                    + ", an eighth of its heap; read the block with Deliver");
+        }
+        return budget.begin(2L * size, TURN).isPresent()
+                ? response
+                : error("other large responses occupy the " + budget.limit() + " bytes allowed for them; try again");
     }
 
     private Response answer(UnpackedProposal proposal) {
@@ -105,12 +133,13 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
 
     private static ByteString processed(ByteString envelope, int code) {
         try {
-            return ProcessedTransaction.newBuilder()
-                    .setTransactionEnvelope(Envelope.parseFrom(envelope))
+            CodedInputStream input = envelope.newCodedInput();
+            input.enableAliasing(true);
+            return Ropes.of(ProcessedTransaction.newBuilder()
+                    .setTransactionEnvelope(Envelope.parseFrom(input))
                     .setValidationCode(code)
-                    .build()
-                    .toByteString();
-        } catch (InvalidProtocolBufferException e) {
+                    .build());
+        } catch (IOException e) {
             throw new IllegalStateException("a stored transaction does not parse", e);
         }
     }
@@ -129,7 +158,7 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
         long wanted = number == LAST ? channel.chain().height() - 1 : number;
         String shown = Long.toUnsignedString(wanted);
         return found(
-                channel.block(wanted).map(Block::toByteString),
+                channel.chain().block(wanted),
                 "block number " + Long.toUnsignedString(number),
                 () -> Long.compareUnsigned(wanted, channel.chain().first()) < 0
                         ? "cannot serve block [" + shown + "]. " + channel.beginning()

@@ -24,6 +24,9 @@ public interface BlockSink {
     /** Nothing more comes of the stream that was opened. */
     default void ended() {}
 
+    /** The orderer offers a block that this process cannot hold. */
+    default void cannotReceive(long number, long size) {}
+
     /** Has a block of the stream verified, as {@link dev.grapevine.state.BlockPipeline#verify} describes. */
     void verify(long number, ByteString block, Runnable whenHeld, Consumer<BlockVerdict> done);
 

@@ -110,6 +110,11 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     }
 
     @Override
+    public void onTooLarge(long size) {
+        sink.cannotReceive(window.next(), size);
+    }
+
+    @Override
     public void onStatus(Status status) {
         handle(() -> failed(Failure.status(status, channel)));
     }

@@ -160,7 +160,8 @@ final class StreamWindow {
         lastHash = block.headerHash();
         awaitingRoom = true;
         owner.passed(block);
-        sink.add(block, () -> owner.handle(() -> onRoom(block.bytes().size())));
+        int size = block.bytes().size();
+        sink.add(block, () -> owner.handle(() -> onRoom(size)));
     }
 
     private void onRoom(int size) {

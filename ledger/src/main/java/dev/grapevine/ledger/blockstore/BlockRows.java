@@ -1,0 +1,173 @@
+package dev.grapevine.ledger.blockstore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.ledger.chain.MemoryShortException;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.LargeRows;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.proto.large.HeapNeed;
+import dev.grapevine.proto.large.LargeArrays;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Reads and writes the rows of {@link Table#BLOCKS}. A large block also has a note with its size and header, so that it is charged to
+ * {@link LargeArrays} before it is read. All readers of a large block share one copy. A block without a note, as earlier versions wrote it, is read
+ * without a charge.
+ */
+final class BlockRows {
+    private static final byte[] NOTE = "large-block/".getBytes(StandardCharsets.UTF_8);
+
+    /** The ledger's own threads wait so many times for memory, and then take it: the blocks that occupy it may be waiting for them. */
+    private static final int ATTEMPTS = 100;
+
+    private final ChannelDatabase database;
+    private final Lock reading = new ReentrantLock();
+    private final Map<Long, WeakReference<byte[]>> shared = new ConcurrentHashMap<>();
+
+    BlockRows(ChannelDatabase database) {
+        this.database = database;
+    }
+
+    static void put(RocksTables open, WriteBatch batch, Block stored) throws RocksDBException {
+        long number = stored.getHeader().getNumber();
+        int size = stored.getSerializedSize();
+        if (size < LargeArrays.LARGE) {
+            batch.put(open.of(Table.BLOCKS), Keys.number(number), stored.toByteArray());
+            return;
+        }
+        byte[] header = stored.getHeader().toByteArray();
+        batch.put(
+                open.of(Table.NOTES),
+                noteKey(number),
+                ByteBuffer.allocate(Integer.BYTES + header.length)
+                        .putInt(size)
+                        .put(header)
+                        .array());
+        LargeRows.put(batch, open.of(Table.BLOCKS), Keys.number(number), size, row -> write(stored, row));
+    }
+
+    private static void write(Block block, ByteBuffer row) {
+        try {
+            CodedOutputStream output = CodedOutputStream.newInstance(row);
+            block.writeTo(output);
+            output.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory cannot fail", e);
+        }
+    }
+
+    private static byte[] noteKey(long number) {
+        return ByteBuffer.allocate(NOTE.length + Long.BYTES)
+                .put(NOTE)
+                .putLong(number)
+                .array();
+    }
+
+    /** The size of a large block; 0 for any other. */
+    int largeSize(long number) {
+        return database.get(Table.NOTES, noteKey(number))
+                .map(note -> ByteBuffer.wrap(note).getInt())
+                .orElse(0);
+    }
+
+    /** The header of a large block. A note outlasts a pruning or a rollback, so the caller must know that the block exists. */
+    Optional<BlockHeader> largeHeader(long number) {
+        return database.get(Table.NOTES, noteKey(number)).map(note -> {
+            try {
+                return BlockHeader.parseFrom(ByteString.copyFrom(note).substring(Integer.BYTES));
+            } catch (InvalidProtocolBufferException e) {
+                throw database.damaged("the note of block " + number + " does not parse", e);
+            }
+        });
+    }
+
+    /**
+     * Reads a row, which the caller must not change.
+     *
+     * @throws MemoryShortException if there is no memory for it now
+     * @throws IllegalStateException if the heap is too small for it
+     */
+    Optional<byte[]> read(long number) {
+        int size = largeSize(number);
+        return size == 0 ? database.get(Table.BLOCKS, Keys.number(number)) : readLarge(number, size, false);
+    }
+
+    /** Reads a row on a thread that may wait for memory. */
+    Optional<byte[]> awaitRead(long number) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            try {
+                return read(number);
+            } catch (MemoryShortException e) {
+                LockSupport.parkNanos(LargeArrays.RETRY.toNanos());
+            }
+        }
+        return readLarge(number, largeSize(number), true);
+    }
+
+    /** The database is held first, because some callers hold it already and a reopening would otherwise deadlock with them. */
+    private Optional<byte[]> readLarge(long number, int size, boolean overdraw) {
+        return database.use(open -> {
+            reading.lock();
+            try {
+                return readLarge(open, number, size, overdraw);
+            } finally {
+                reading.unlock();
+            }
+        });
+    }
+
+    private Optional<byte[]> readLarge(RocksTables open, long number, int size, boolean overdraw)
+            throws RocksDBException {
+        shared.values().removeIf(gone -> gone.refersTo(null));
+        WeakReference<byte[]> known = shared.get(number);
+        byte[] inMemory = known == null ? null : known.get();
+        if (inMemory != null) {
+            return Optional.of(inMemory);
+        }
+        byte[] row = allocate(number, size, overdraw);
+        int found = open.db().get(open.of(Table.BLOCKS), Keys.number(number), row);
+        if (found != size) {
+            // The block was pruned, or an earlier version has stored it again with other signatures after a rollback.
+            return database.get(Table.BLOCKS, Keys.number(number));
+        }
+        shared.put(number, new WeakReference<>(row));
+        return Optional.of(row);
+    }
+
+    private static byte[] allocate(long number, int size, boolean overdraw) {
+        LargeArrays memory = LargeArrays.ofProcess();
+        if (size > memory.limit()) {
+            throw new IllegalStateException(HeapNeed.tooLarge(number, size, HeapNeed.largestBlock()));
+        }
+        byte[] row = overdraw ? memory.allocate(size) : memory.tryAllocate(size);
+        if (row == null) {
+            throw new MemoryShortException("other large blocks occupy the " + memory.limit()
+                    + " bytes allowed for them, which is half of the heap, and block " + number + " needs " + size
+                    + "; try again");
+        }
+        return row;
+    }
+
+    /** Forgets the shared copies, after rows were removed. */
+    void forget() {
+        shared.clear();
+    }
+}

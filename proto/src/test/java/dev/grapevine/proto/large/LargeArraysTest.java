@@ -1,0 +1,54 @@
+package dev.grapevine.proto.large;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.ref.Reference;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class LargeArraysTest {
+    private static final int LARGE = LargeArrays.LARGE;
+
+    private long now;
+    private int collections;
+    private final LargeArrays memory = new LargeArrays(2L * LARGE, () -> now, () -> {
+        collections++;
+        now += Duration.ofMillis(50).toNanos();
+        System.gc();
+    });
+
+    @Test
+    void refusesAnArrayUntilAnEarlierOneIsUnreachable() {
+        byte[][] held = {memory.tryAllocate(LARGE), memory.tryAllocate(LARGE)};
+        assertThat(memory.isShort()).isFalse();
+
+        assertThat(memory.tryAllocate(LARGE) == null).isTrue();
+        assertThat(memory.tryAllocate(LARGE) == null).isTrue();
+        assertThat(collections)
+                .as("a useless collection is not repeated at once")
+                .isEqualTo(1);
+        assertThat(memory.isShort()).isTrue();
+        assertThat(memory.tryAllocate(LARGE - 1) != null).isTrue();
+
+        held[0] = null;
+        now += Duration.ofSeconds(3).toNanos();
+        assertThat(memory.tryAllocate(LARGE) != null).isTrue();
+        assertThat(memory.isShort()).isFalse();
+        Reference.reachabilityFence(held);
+    }
+
+    @Test
+    void refusesAnArrayAboveTheLimitWithoutCollecting() {
+        assertThat(memory.tryAllocate(2 * LARGE + 1) == null).isTrue();
+        assertThat(collections).isZero();
+        assertThat(memory.isShort()).isFalse();
+    }
+
+    @Test
+    void namesTheHeapForTheLimitOfAChannel() {
+        assertThat(HeapNeed.ofChannel(10 << 20, 62 << 20)).isEmpty();
+        assertThat(HeapNeed.ofChannel(99 << 20, 62 << 20))
+                .contains(
+                        "AbsoluteMaxBytes allows blocks of 99.0 MiB, but this peer's heap holds blocks of at most 62.0 MiB; that size needs -Xmx512m, which is the default with 2048 MiB of memory");
+    }
+}
