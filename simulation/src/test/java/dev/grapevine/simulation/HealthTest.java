@@ -4,15 +4,25 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static dev.grapevine.simulation.Scenario.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.peer.health.HealthWatch;
 import dev.grapevine.peer.health.PeerHealth;
+import dev.grapevine.peer.replication.PeerPorts;
+import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Behaviour;
+import dev.grapevine.state.Ledger;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Peers report their own health while things happen to the network. */
@@ -76,6 +86,78 @@ class HealthTest {
         everybodyIsWellFor(3, scenario);
         scenario.network().heal();
         everybodyIsWellFor(3, scenario);
+    }
+
+    /** The ledger of a lone peer, which finishes one commit at a time, when the test says so. */
+    private static final class HeldLedger implements Ledger, SimulatedPeer.Surroundings {
+        private final Queue<Runnable> appends = new ArrayDeque<>();
+        private Ledger disk;
+
+        @Override
+        public PeerPorts ports(PeerPorts usual, VirtualTime.Node loop) {
+            return usual;
+        }
+
+        @Override
+        public Ledger ledger(Ledger usual) {
+            disk = usual;
+            return this;
+        }
+
+        @Override
+        public long height() {
+            return disk.height();
+        }
+
+        @Override
+        public ByteString lastHash() {
+            return disk.lastHash();
+        }
+
+        @Override
+        public Optional<String> activity() {
+            return Optional.of("syncing");
+        }
+
+        @Override
+        public void append(VerifiedBlock block, Consumer<Throwable> done) {
+            appends.add(() -> disk.append(block, done));
+        }
+
+        @Override
+        public void read(long first, long last, long maxBytes, BiConsumer<List<ByteString>, Throwable> done) {
+            disk.read(first, last, maxBytes, done);
+        }
+    }
+
+    @Test
+    void aPeerThatCommitsSlowlyIsWellAndOneThatHasStoppedSaysWhatItIsDoing() {
+        Scenario scenario = Scenario.running(36, 1);
+        SimulatedPeer lone = scenario.peer(0);
+        HeldLedger ledger = new HeldLedger();
+        lone.crash();
+        lone.standOn(ledger);
+        lone.start();
+        watch(lone);
+        everybodyIsWellFor(2, scenario);
+
+        scenario.order(5);
+        for (int block = 1; block <= 4; block++) {
+            scenario.network().run(Duration.ofSeconds(50));
+            assertThat(failures(lone)).isEmpty();
+            lone.loop().execute(ledger.appends.remove());
+        }
+
+        scenario.network().run(Duration.ofSeconds(95));
+        assertThat(failures(lone))
+                .singleElement()
+                .satisfies(
+                        failure -> assertThat(failure.reason())
+                                .isEqualTo(
+                                        "has stopped committing: block 5 has waited for 90 seconds, and the committing thread is syncing"));
+
+        lone.loop().execute(ledger.appends.remove());
+        everybodyIsWellFor(2, scenario);
     }
 
     @Test

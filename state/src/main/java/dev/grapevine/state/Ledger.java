@@ -3,6 +3,7 @@ package dev.grapevine.state;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,11 @@ public interface Ledger {
     /** The number of blocks that have been validated. It is below the height during a rebuild or a takeover. */
     default long validatedHeight() {
         return height();
+    }
+
+    /** Describes what the thread that commits blocks is doing; empty if that is not known. It is too slow to call for every block. */
+    default Optional<String> activity() {
+        return Optional.empty();
     }
 
     /** Hash of the last durably stored block's header; empty for an empty chain. */

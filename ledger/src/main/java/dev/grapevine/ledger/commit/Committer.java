@@ -60,6 +60,7 @@ final class Committer implements AutoCloseable {
 
     private volatile @Nullable RuntimeException failure;
     private volatile boolean stopping;
+    private volatile CommitStep step = CommitStep.IDLE;
 
     /**
      * @param sync makes durable what was written
@@ -116,6 +117,7 @@ final class Committer implements AutoCloseable {
         try {
             int size = 0;
             while (size < GROUP_BYTES && queue.isEmpty() && writer.isBehind()) {
+                step = CommitStep.REBUILDING;
                 size += writer.catchUp();
             }
             if (syncAll()) {
@@ -127,6 +129,7 @@ final class Committer implements AutoCloseable {
     }
 
     private List<Append> nextGroup() throws InterruptedException {
+        step = CommitStep.IDLE;
         List<Append> group = new ArrayList<>();
         int size = 0;
         Optional<Append> next = mustReopen ? queue.poll(RETRY_NANOS, TimeUnit.NANOSECONDS) : queue.take();
@@ -187,7 +190,13 @@ final class Committer implements AutoCloseable {
         return Optional.ofNullable(failure).or(database::writeFailure);
     }
 
+    /** Describes what the thread is doing. From any thread. */
+    String activity() {
+        return step.describe(thread);
+    }
+
     private void recover() {
+        step = CommitStep.REOPENING;
         try {
             writer.recover(() -> {
                 database.reopen();
@@ -231,7 +240,11 @@ final class Committer implements AutoCloseable {
             throw new IllegalArgumentException(
                     block + " does not follow the block before it: its previous hash differs");
         }
-        writer.write(append, times::validated);
+        step = append.examined() == null ? CommitStep.WRITING : CommitStep.VALIDATING;
+        writer.write(append, () -> {
+            times.validated();
+            step = CommitStep.WRITING;
+        });
         times.written();
         bytes.add(block.bytes().size());
         written = new Tip(block.number() + 1, block.headerHash());
@@ -239,7 +252,9 @@ final class Committer implements AutoCloseable {
 
     private boolean syncAll() {
         try {
+            step = CommitStep.SYNCING;
             sync.run();
+            step = CommitStep.PUBLISHING;
             syncs.increment();
             return true;
         } catch (RuntimeException e) {

@@ -213,6 +213,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         return committer.failure().map(Printable::reason);
     }
 
+    @Override
+    public Optional<String> activity() {
+        return Optional.of(committer.activity());
+    }
+
     /** Whether it has been closed: then nothing can be read any more. */
     public boolean isClosed() {
         return closed.get();

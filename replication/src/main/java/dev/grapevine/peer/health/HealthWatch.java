@@ -8,6 +8,7 @@ import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Lag;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -17,6 +18,7 @@ public final class HealthWatch {
     private final Scheduler loop;
     private final PeerNode node;
     private Map<ChannelId, ChannelProgress> progress = Map.of();
+    private Map<ChannelId, CommitWait> waits = Map.of();
 
     public HealthWatch(Scheduler loop, PeerNode node) {
         this.loop = loop;
@@ -31,11 +33,33 @@ public final class HealthWatch {
 
     private void look() {
         Map<ChannelId, ChannelProgress> next = new TreeMap<>();
+        Map<ChannelId, CommitWait> nextWaits = new TreeMap<>();
         for (JoinedChannel channel : node.channels()) {
             ChannelProgress before = progress.getOrDefault(channel.id(), ChannelProgress.NONE);
             next.put(channel.id(), before.next(channel.ledger().height(), known(channel)));
+            nextWaits.put(
+                    channel.id(),
+                    waitOf(channel)
+                            .next(channel.ledger().height(), channel.blocks().hasWaitingBlocks()));
         }
         progress = next;
+        waits = nextWaits;
+    }
+
+    private CommitWait waitOf(JoinedChannel channel) {
+        return waits.getOrDefault(channel.id(), CommitWait.NONE);
+    }
+
+    private Optional<String> stall(JoinedChannel channel) {
+        return Optional.of(waitOf(channel))
+                .filter(wait ->
+                        wait.isTooLong() && wait.height() == channel.ledger().height())
+                .map(wait -> "block " + Long.toUnsignedString(wait.height()) + " has waited for "
+                        + wait.duration().toSeconds() + " seconds"
+                        + channel.ledger()
+                                .activity()
+                                .map(activity -> ", and the committing thread is " + activity)
+                                .orElse(""));
     }
 
     /** How many blocks of a channel exist, by proof or because enough others say so. */
@@ -54,7 +78,9 @@ public final class HealthWatch {
                         channel.agreement().fork(),
                         channel.settings().maintenance(),
                         progress.getOrDefault(channel.id(), ChannelProgress.NONE),
-                        channel.lag() == Lag.UNSERVED))
+                        channel.lag() == Lag.UNSERVED,
+                        stall(channel),
+                        channel.heapNeed()))
                 .toList();
     }
 }

@@ -64,6 +64,14 @@ public final class PeerHealth {
                     "Fix that cause. After a disk error the channel resumes within two minutes; otherwise"
                             + " restart this peer. Until then it serves its stored blocks."));
         }
+        if (channel.stall().isPresent()) {
+            return Optional.of(
+                    failed(
+                            channel.channel(),
+                            "has stopped committing: " + channel.stall().get(),
+                            "Check whether the disk responds and the CPU is free. A restart repeats the block, so take"
+                                    + " a thread dump with jstack first, and report the bug if the thread stays in one place."));
+        }
         if (channel.maintenance()) {
             return Optional.of(failed(
                     channel.channel(),
@@ -85,7 +93,10 @@ public final class PeerHealth {
                     channel.channel(),
                     "has been stalled for " + progress.minutesStill() + " minutes " + heights,
                     "Check the log and gossip_rejected for refused or failed connections. Check addresses,"
-                            + " TLS CAs and this organisation's entry in the channel configuration."));
+                            + " TLS CAs and this organisation's entry in the channel configuration."
+                            + channel.heapNeed()
+                                    .map(need -> " The next block may also be too large: " + need + ".")
+                                    .orElse("")));
         }
         return progress.fallsBehind()
                 ? Optional.of(failed(
