@@ -70,6 +70,7 @@ final class Erasure implements AutoCloseable {
 
     /** Sets that no transaction has claimed may name purged keys too. */
     private void removePushes(Instant now) {
+        PushAge age = new PushAge(tables, GRACE);
         for (TransientStore.Entry push : tables.pushed.entries()) {
             Set<ByteString> keys = tables.pushed
                     .set(push)
@@ -77,11 +78,11 @@ final class Erasure implements AutoCloseable {
                     .map(PrivateSet::keyHashes)
                     .orElse(Set.of());
             tables.write(changes -> {
-                if (changes.purgedSince(push.collection(), keys, Height.ofBlock(push.height()))
+                if (changes.purgedSince(push.collection(), keys, Height.ofBlock(push.endorsedAt()))
                         .isEmpty()) {
                     return;
                 }
-                if (push.arrival().plus(GRACE).isAfter(now)) {
+                if (!age.isOver(push)) {
                     put(changes, ORDERED, now);
                 } else {
                     tables.pushed.remove(changes.open, changes.batch, push);

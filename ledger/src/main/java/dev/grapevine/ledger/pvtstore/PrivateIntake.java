@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
+import java.util.Set;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.TransactionPosition;
 import dev.grapevine.ledger.definition.Definition;
@@ -81,6 +82,9 @@ final class PrivateIntake {
                 .betweenCommits(() ->
                         tables.chain.positionOf(set.transaction()).filter(place -> now.isCommitted(place.block())));
         if (committed.isEmpty()) {
+            if (sender.equals(TransientStore.IMPORTED)) {
+                eraseIfPurged(set);
+            }
             return fresh.map(isFresh -> Kept.of(isFresh, collection));
         }
         removePushes(set.transaction());
@@ -90,6 +94,16 @@ final class PrivateIntake {
                 : Verdict.accepted(Kept.of(false, collection));
     }
 
+    /** A Go peer's transient store keeps write sets whose keys were purged long ago. */
+    private void eraseIfPurged(PrivateWriteSet set) {
+        Set<ByteString> keys = PrivateSet.read(set.writes()).orElseThrow().keyHashes();
+        tables.write(changes -> {
+            if (!changes.purgedSince(set.collection(), keys, Height.ofBlock(set.height())).isEmpty()) {
+                Erasure.order(changes, tables.now());
+            }
+        });
+    }
+
     /** Sets of transactions that were never submitted must not keep a sender out for days, so at its limit its stale sets make room. */
     private Verdict<Boolean> store(PrivateWriteSet set, ByteString sender) {
         Verdict<Boolean> fresh = tables.pushed.add(set, sender, tables.now(), height.getAsLong());
@@ -97,7 +111,8 @@ final class PrivateIntake {
             return fresh;
         }
         nextEviction.put(sender, tables.now().plus(BETWEEN_EVICTIONS));
-        tables.state.exclusively(() -> tables.pushed.removeBefore(tables.now().minus(STALE), sender::equals));
+        PushAge age = new PushAge(tables, STALE);
+        tables.state.exclusively(() -> tables.pushed.removeIf(push -> push.sender().equals(sender) && age.isOver(push)));
         return tables.pushed.add(set, sender, tables.now(), height.getAsLong());
     }
 

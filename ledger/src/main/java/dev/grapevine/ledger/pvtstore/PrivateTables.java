@@ -44,6 +44,9 @@ public final class PrivateTables implements StateParticipant {
     /** Whether the values of a Go peer that ran here before are being imported. */
     volatile boolean importing;
 
+    /** When the last block was committed or, before that, when the ledger was opened. */
+    volatile Instant quietSince;
+
     private final Predicate<Definition.Collection> kept;
     private final Supplier<Instant> clock;
 
@@ -70,6 +73,7 @@ public final class PrivateTables implements StateParticipant {
         this.settings = settings;
         this.kept = kept;
         this.clock = clock;
+        this.quietSince = clock.get();
         this.pushed = new TransientStore(channel, chain, meters);
         this.late = meters.counter("privdata_late", "channel", channel.name());
         count();
@@ -128,6 +132,7 @@ public final class PrivateTables implements StateParticipant {
         }
         Optional<ValidatedBlock> block = write.block();
         if (block.isPresent()) {
+            quietSince = now();
             new PrivateCommit(this, new PrivateBatch(write, counts), block.get()).add();
         }
     }

@@ -45,7 +45,7 @@ final class PrivateUpkeep implements AutoCloseable {
 
     private void round() {
         execute(() -> tables.state.exclusively(
-                () -> tables.pushed.removeBefore(tables.now().minus(MAX_AGE), sender -> true)));
+                () -> tables.pushed.removeIf(new PushAge(tables, MAX_AGE)::isOver)));
         execute(erasure::look);
         scanSoon();
     }

@@ -48,7 +48,7 @@ final class TransientStore {
     /**
      * The note beside a pushed set.
      *
-     * @param height of the chain when the set arrived
+     * @param height the endorser's; earlier versions stored that of our chain when the set arrived
      */
     private record Note(long height, long second, int charge, ByteString sender) {
         byte[] toBytes() {
@@ -89,13 +89,13 @@ final class TransientStore {
     /**
      * Adds a set, if it is not there already. Not durable before the log is synced.
      *
-     * @param height of our own chain: the height that the sender claims must not make a set immortal
+     * @param height of our own chain
      * @return whether the set is new; refused if there is no room for it
      */
     Verdict<Boolean> add(PrivateWriteSet pushed, ByteString sender, Instant arrival, long height) {
         byte[] key = PrivateRows.note(pushed.transaction(), pushed.collection(), Sha256.of(pushed.writes()));
         Note note = new Note(
-                height, arrival.getEpochSecond(), Math.max(pushed.writes().size(), MIN_CHARGE), sender);
+                pushed.height(), arrival.getEpochSecond(), Math.max(pushed.writes().size(), MIN_CHARGE), sender);
         if (chain.get(Table.TRANSIENT, key).isPresent()) {
             return Verdict.accepted(false);
         }
@@ -159,39 +159,44 @@ final class TransientStore {
 
     /** Removes the sets that were pushed for a transaction. */
     void remove(RocksTables open, WriteBatch batch, ByteString transaction) throws RocksDBException {
-        remove(open, batch, PrivateRows.notes(transaction), note -> true);
+        TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(transaction), (key, note) -> delete(open, batch, key, note));
     }
 
-    /** Removes the sets that arrived below a height of the chain. */
+    /** Removes the sets that are filed below a height. */
     void removeBelow(RocksTables open, WriteBatch batch, long height) throws RocksDBException {
-        remove(open, batch, PrivateRows.notes(), note -> Long.compareUnsigned(note.height(), height) < 0);
+        remove(open, batch, push -> Long.compareUnsigned(push.height(), height) < 0);
     }
 
-    /** Removes the sets of some senders that arrived before a moment. Call this between two commits. */
-    void removeBefore(Instant moment, Predicate<ByteString> senders) {
-        chain.write((open, batch) -> remove(
-                open,
-                batch,
-                PrivateRows.notes(),
-                note -> note.second() < moment.getEpochSecond() && senders.test(note.sender())));
+    /** Removes some sets. Call this between two commits. */
+    void removeIf(Predicate<Entry> which) {
+        chain.write((open, batch) -> remove(open, batch, which));
     }
 
-    /** A pushed set, without its bytes. */
-    record Entry(ByteString row, Space collection, long height, Instant arrival) {}
+    /**
+     * A pushed set, without its bytes.
+     *
+     * @param endorsedAt the endorser's height
+     * @param height under which the set is filed: the endorser's, or ours at its arrival if that was greater
+     */
+    record Entry(ByteString row, Space collection, long endorsedAt, long height, Instant arrival, ByteString sender) {}
 
     List<Entry> entries() {
         List<Entry> entries = new ArrayList<>();
-        return chain.use(open -> {
-            TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(), (key, value) -> {
-                Note note = Note.parse(value);
-                entries.add(new Entry(
-                        ByteString.copyFrom(key),
-                        PrivateRows.collectionOfNote(key),
-                        note.height(),
-                        Instant.ofEpochSecond(note.second())));
-            });
-            return entries;
-        });
+        chain.run(open -> TableRows.each(
+                open, Table.TRANSIENT, PrivateRows.notes(), (key, note) -> entries.add(entry(open, key, note))));
+        return entries;
+    }
+
+    private static Entry entry(RocksTables open, byte[] key, byte[] value) throws RocksDBException {
+        Note note = Note.parse(value);
+        byte[] embargo = TableRows.get(open, Table.TRANSIENT, PrivateRows.embargo(key));
+        return new Entry(
+                ByteString.copyFrom(key),
+                PrivateRows.collectionOfNote(key),
+                note.height(),
+                embargo == null ? note.height() : Keys.number(embargo),
+                Instant.ofEpochSecond(note.second()),
+                note.sender());
     }
 
     Optional<ByteString> set(Entry entry) {
@@ -200,19 +205,21 @@ final class TransientStore {
     }
 
     void remove(RocksTables open, WriteBatch batch, Entry entry) throws RocksDBException {
-        remove(open, batch, entry.row().toByteArray(), note -> true);
+        TableRows.each(open, Table.TRANSIENT, entry.row().toByteArray(), (key, note) -> delete(open, batch, key, note));
     }
 
-    private void remove(RocksTables open, WriteBatch batch, byte[] start, Predicate<Note> which)
-            throws RocksDBException {
-        TableRows.each(open, Table.TRANSIENT, start, (key, value) -> {
-            Note note = Note.parse(value);
-            if (which.test(note)) {
-                batch.delete(open.of(Table.TRANSIENT), key);
-                batch.delete(open.of(Table.TRANSIENT), PrivateRows.pushed(key));
-                batch.delete(open.of(Table.TRANSIENT), PrivateRows.embargo(key));
-                charge(note, -1);
+    private void remove(RocksTables open, WriteBatch batch, Predicate<Entry> which) throws RocksDBException {
+        TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(), (key, note) -> {
+            if (which.test(entry(open, key, note))) {
+                delete(open, batch, key, note);
             }
         });
+    }
+
+    private void delete(RocksTables open, WriteBatch batch, byte[] key, byte[] note) throws RocksDBException {
+        batch.delete(open.of(Table.TRANSIENT), key);
+        batch.delete(open.of(Table.TRANSIENT), PrivateRows.pushed(key));
+        batch.delete(open.of(Table.TRANSIENT), PrivateRows.embargo(key));
+        charge(Note.parse(note), -1);
     }
 }

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -86,11 +87,21 @@ final class PrivateDataChannel implements AutoCloseable {
 
     /** Begins the channel, or goes on with what is in the folder: the same transactions then have the same ids. */
     PrivateDataChannel(Path folder, int retention) {
-        this(folder, new PrivateDataSettings(new MspId(ORG1), retention), true);
+        this(folder, retention, Duration.ZERO);
+    }
+
+    /** The same at a later time. */
+    PrivateDataChannel(Path folder, int retention, Duration later) {
+        this(folder, new PrivateDataSettings(new MspId(ORG1), retention), true, later);
     }
 
     /** @param notes false for a ledger as the versions wrote it that kept no private data */
     PrivateDataChannel(Path folder, PrivateDataSettings settings, boolean notes) {
+        this(folder, settings, notes, Duration.ZERO);
+    }
+
+    private PrivateDataChannel(Path folder, PrivateDataSettings settings, boolean notes, Duration later) {
+        time.runFor(later);
         chain = BlockStore.open(HandmadeChannel.NAME, folder.resolve("chain"));
         store = new RocksStateStore(chain);
         PrivateTables tables = new PrivateTables(HandmadeChannel.NAME, store, settings, meters, clock::wallTime);
@@ -344,6 +355,10 @@ final class PrivateDataChannel implements AutoCloseable {
             begun.sync();
         }
         return new PrivateDataChannel(folder, 1000).skipping(2000);
+    }
+
+    Instant now() {
+        return clock.wallTime();
     }
 
     void pass(Duration duration) {

@@ -1,0 +1,119 @@
+package dev.grapevine.ledger.pvtstore;
+
+import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.SECRET;
+import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.basic;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
+import dev.grapevine.ledger.state.Height;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.hyperledger.fabric.protos.common.ChannelHeader;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Payload;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A peer that is behind keeps the pushes that it has acknowledged. */
+class LaggingPeerTest {
+    private static final int RETENTION = 2;
+    private static final long AHEAD = 9;
+
+    @TempDir
+    Path folder;
+
+    private PrivateDataChannel channel;
+    private Proposed transaction;
+
+    @BeforeEach
+    void open() {
+        channel = new PrivateDataChannel(folder, RETENTION);
+        transaction = channel.propose(basic().writePrivate("ours", SECRET));
+    }
+
+    @AfterEach
+    void close() {
+        channel.close();
+    }
+
+    @Test
+    void retentionCountsFromTheEndorsersHeight() {
+        push(AHEAD);
+
+        assertTheValueIsCommittedIn(AHEAD);
+    }
+
+    @Test
+    void aWeekWithoutBlocksDoesNotEndAPushThatIsStillAhead() {
+        push(AHEAD);
+
+        channel.pass(Duration.ofDays(8));
+
+        assertTheValueIsCommittedIn(AHEAD);
+    }
+
+    @Test
+    void aRestoredTransientStoreOutlastsTheStart() {
+        push(channel.height());
+        channel.close();
+
+        channel = new PrivateDataChannel(folder, RETENTION, Duration.ofDays(30)).skipping(10);
+        channel.pass(Duration.ofHours(2));
+
+        assertTheValueIsCommittedIn(channel.height());
+    }
+
+    @Test
+    void aSendersQuotaEvictsNothingThatIsStillAhead() {
+        push(AHEAD);
+        channel.pass(Duration.ofMinutes(11));
+        ByteString tooLarge = PrivateDataChannel.set("k", "v".repeat(64 << 20)).toByteString();
+
+        assertThat(channel.push("peer0", "large", "ours", tooLarge, AHEAD).isAccepted())
+                .isFalse();
+
+        assertTheValueIsCommittedIn(AHEAD);
+    }
+
+    @Test
+    void aPurgeBeforeTheEndorsementSparesThePush() {
+        push(AHEAD);
+        channel.purge("ours", "k1");
+
+        channel.pass(Duration.ofHours(3));
+
+        assertTheValueIsCommittedIn(AHEAD);
+    }
+
+    @Test
+    void aFalseHeightKeepsAPushOnlyUntilTheFirstBlockAfterAWeek() {
+        push(-1);
+        channel.pass(Duration.ofDays(8));
+        assertThat(channel.meters.value("privdata_transient_bytes")).isPositive();
+
+        ChannelHeader.Builder header = ChannelHeader.newBuilder();
+        header.getTimestampBuilder().setSeconds(channel.now().getEpochSecond());
+        Payload.Builder payload = Payload.newBuilder();
+        payload.getHeaderBuilder().setChannelHeader(header.build().toByteString());
+        channel.commit(
+                Envelope.newBuilder().setPayload(payload.build().toByteString()).build());
+        channel.pass(Duration.ofHours(1));
+
+        assertThat(channel.meters.value("privdata_transient_bytes")).isZero();
+    }
+
+    private void push(long height) {
+        assertThat(channel.push("peer0", transaction.id(), "ours", SECRET.toByteString(), height)
+                        .isAccepted())
+                .isTrue();
+    }
+
+    private void assertTheValueIsCommittedIn(long block) {
+        channel.passUntil(block - 1);
+        Height place = channel.commit(transaction);
+        assertThat(channel.read("ours", "k1")).isEqualTo("secret@" + place);
+    }
+}
