@@ -179,6 +179,7 @@ public final class StoppedPeer {
         }
         if (former > height) {
             ledgers.preResetHeight(channel).raise(former);
+            takeover.ignoreBlocks(channel);
         }
         ledgers.truncate(channel, height, validation);
     }

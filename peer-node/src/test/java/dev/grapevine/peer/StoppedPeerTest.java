@@ -1,5 +1,6 @@
 package dev.grapevine.peer;
 
+import java.util.Arrays;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -287,6 +288,28 @@ class StoppedPeerTest {
         try (GossipPeer peer = start()) {
             assertThat(ledger(peer, LAB).height()).isEqualTo(31);
             assertThat(endorses(peer)).isFalse();
+        }
+    }
+
+    @Test
+    void liftingTheBlockOfARollbackCopiesNothingAgainUntilTheGoPeerHasGoneFurther() throws IOException {
+        Path blocks = data.resolve("ledgersData/chains/chains/lab/blockfile_000000");
+        byte[] all = Files.readAllBytes(blocks);
+        Files.write(blocks, Arrays.copyOf(all, all.length - 1));
+        new PreResetHeight(data.resolve("ledgersData/chains/chains/other")).raise(40);
+        change(peer -> peer.rollback("lab", 6));
+        start().close();
+
+        Files.delete(data.resolve("ledgers/lab/__preResetHeight"));
+        Files.delete(data.resolve("ledgers/other/__preResetHeight"));
+
+        try (GossipPeer peer = start()) {
+            assertThat(ledger(peer, LAB).height()).isEqualTo(7);
+            assertThat(ledger(peer, OTHER).preResetHeight()).isZero();
+        }
+        Files.write(blocks, all);
+        try (GossipPeer peer = start()) {
+            assertThat(ledger(peer, LAB).height()).isEqualTo(31);
         }
     }
 

@@ -106,14 +106,42 @@ record GoPeerFolder(Path root) {
         });
     }
 
-    /** The key of such a row begins with the transaction's id. A zero precedes the message in the value. */
+    /**
+     * The names and sizes of the files that hold private data. They change whenever a Go peer runs, because it begins a new log in each database
+     * that it opens.
+     */
+    String privateFiles() throws IOException {
+        StringBuilder list = new StringBuilder();
+        for (String database : List.of("ledgersData/pvtdataStore", "transientstore")) {
+            for (Path file : LevelDbFiles.withEntries(root.resolve(database))) {
+                list.append(database + "/" + file.getFileName() + " " + Files.size(file) + "\n");
+            }
+        }
+        return list.toString();
+    }
+
+    /**
+     * The key of such a row is the transaction's id, a zero, a random id, a zero and the endorser's height. A zero precedes the message in the
+     * value. The message has the height only if the Go peer was the endorser.
+     */
     void readUncommittedSets(ChannelId channel, Consumer<PrivateWriteSet> reader) throws IOException {
-        readRows(
-                "transientstore",
-                channel + "\0P\0",
-                (key, value) -> PrivateWriteSet.split(
-                                untilZero(key), TxPvtReadWriteSetWithConfigInfo.parseFrom(value.substring(1)))
-                        .forEach(reader));
+        readRows("transientstore", channel + "\0P\0", (key, value) -> {
+            ByteString transaction = untilZero(key);
+            ByteString rest = key.substring(transaction.size() + 1);
+            long height = number(rest.substring(untilZero(rest).size() + 2), 0);
+            TxPvtReadWriteSetWithConfigInfo entry = TxPvtReadWriteSetWithConfigInfo.parseFrom(value.substring(1));
+            PrivateWriteSet.split(transaction, entry.toBuilder().setEndorsedAt(height).build())
+                    .forEach(reader);
+        });
+    }
+
+    /** Reads a big-endian number whose leading bytes are those of {@code start}. */
+    private static long number(ByteString bytes, long start) {
+        long number = start;
+        for (byte next : bytes.toByteArray()) {
+            number = number << Byte.SIZE | Byte.toUnsignedLong(next);
+        }
+        return number;
     }
 
     private interface RowReader {

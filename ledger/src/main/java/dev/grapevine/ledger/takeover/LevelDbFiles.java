@@ -53,17 +53,24 @@ final class LevelDbFiles {
      * @throws IOException if a table is damaged
      */
     static void read(Path folder, Reader reader) throws IOException {
+        for (Path file : withEntries(folder)) {
+            if (file.toString().endsWith(".ldb")) {
+                readTable(file, reader);
+            } else {
+                readLog(Files.readAllBytes(file), reader);
+            }
+        }
+    }
+
+    /** The tables and logs, by name; none if there is no such folder. */
+    static List<Path> withEntries(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            return;
+            return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.sorted().toList()) {
-                if (file.toString().endsWith(".ldb")) {
-                    readTable(file, reader);
-                } else if (file.toString().endsWith(".log")) {
-                    readLog(Files.readAllBytes(file), reader);
-                }
-            }
+            return files.filter(file -> file.toString().endsWith(".ldb") || file.toString().endsWith(".log"))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.takeover;
 
+import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
+import dev.grapevine.proto.DurableFile;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.Kept;
@@ -12,7 +15,6 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,13 +52,17 @@ public final class PrivateDataTakeover {
     private final ChannelPrivateData privateData;
     private final Scheduler loop;
     private final Executor disk;
-    private final Path mark;
-    private final boolean isFirstTakeover;
+    /** Lists the Go peer's files as they were at the last import. Earlier versions left it empty. */
+    private final DurableFile mark;
+
     private final CompletableFuture<Summary> result = new CompletableFuture<>();
     private final Map<SetId, List<ByteString>> committedBatch = new HashMap<>();
     private final List<PrivateWriteSet> uncommittedBatch = new ArrayList<>();
     /** The height that covers all blocks of which the Go peer is known to have had private data. */
     private long neededHeight;
+
+    /** Whether the Go peer has run since the last import. */
+    private boolean isNewTakeover;
 
     private long batchBytes;
     private long committed;
@@ -80,11 +86,10 @@ public final class PrivateDataTakeover {
         this.disk = disk;
         // The blocks that a rollback has removed may purge keys that the Go peer's files still contain.
         this.neededHeight = Math.max(ledger.chain().height(), ledger.preResetHeight());
-        this.mark = goPeer.root()
+        this.mark = new DurableFile(goPeer.root()
                 .resolve("ledgers")
                 .resolve(ledger.channel().name())
-                .resolve("transient-store-taken");
-        this.isFirstTakeover = Files.notExists(mark);
+                .resolve("transient-store-taken"));
     }
 
     /**
@@ -99,9 +104,23 @@ public final class PrivateDataTakeover {
             return CompletableFuture.completedFuture(new Summary(0, 0, 0));
         }
         PrivateDataTakeover takeover = new PrivateDataTakeover(goPeer, ledger, loop, disk);
-        takeover.privateData.setImporting(takeover.isFirstTakeover);
+        takeover.isNewTakeover = !takeover.isImported();
+        takeover.privateData.setImporting(takeover.isNewTakeover);
         takeover.attemptAfter(Duration.ZERO);
         return takeover.result.whenComplete((summary, failure) -> takeover.privateData.setImporting(false));
+    }
+
+    private boolean isImported() {
+        try {
+            return Arrays.equals(mark.read().orElse(null), goPeerFiles());
+        } catch (IOException e) {
+            // The import reports the files that it cannot read.
+            return false;
+        }
+    }
+
+    private byte[] goPeerFiles() throws IOException {
+        return goPeer.privateFiles().getBytes(StandardCharsets.UTF_8);
     }
 
     private void attemptAfter(Duration pause) {
@@ -141,7 +160,7 @@ public final class PrivateDataTakeover {
     /** Returns false if some sets cannot be taken yet: their blocks are not here, or a new block has started another scan. */
     private boolean importCommitted() throws IOException {
         tooEarly = false;
-        if (isFirstTakeover || missing() > 0) {
+        if (isNewTakeover || missing() > 0) {
             goPeer.readCommittedSets(ledger.channel(), (id, set) -> {
                 committedBatch.computeIfAbsent(id, first -> new ArrayList<>()).add(set);
                 neededHeight = Math.max(neededHeight, id.block() + 1);
@@ -164,13 +183,13 @@ public final class PrivateDataTakeover {
      */
     private void importUncommittedOnce() throws IOException {
 
-        if (isFirstTakeover) {
+        if (isNewTakeover) {
             goPeer.readUncommittedSets(ledger.channel(), set -> {
                 uncommittedBatch.add(set);
                 added(set.writes());
             });
             writeBatch();
-            Files.createFile(mark);
+            mark.replace(goPeerFiles());
         }
     }
 

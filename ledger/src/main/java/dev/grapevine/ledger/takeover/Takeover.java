@@ -130,9 +130,25 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
         return goPeer.status(channel) == Status.PAUSED && !ledgers.marks().has(channel, Mark.RESUMED);
     }
 
-    /** The point of a rollback is to fetch the removed blocks from the network again. */
+    /** Keeps the blocks that the Go peer has now from being copied into a ledger that is rolled back. */
+    public void ignoreBlocks(ChannelId channel) throws IOException {
+        GoPeerFolder goPeer = new GoPeerFolder(folder);
+        if (goPeer.has(channel)) {
+            ignored(channel).record(goPeer.height(channel));
+        }
+    }
+
+    private IgnoredBlocks ignored(ChannelId channel) {
+        return new IgnoredBlocks(ledgers.preResetHeight(channel).directory());
+    }
+
     private boolean isRolledBack(ChannelId channel) throws IOException {
-        return ledgers.preResetHeight(channel).read() > 0;
+        // Earlier versions recorded only the height from before the rollback, which an operator may delete.
+        if (ignored(channel).height() == 0 && ledgers.preResetHeight(channel).read() > 0) {
+            ignoreBlocks(channel);
+        }
+        long ignored = ignored(channel).height();
+        return ignored > 0 && new GoPeerFolder(folder).height(channel) <= ignored && ledgers.height(channel) < ignored;
     }
 
     private void copy(GoPeerFolder goPeer, ChannelId channel, long maxHeight) throws IOException {
@@ -165,8 +181,10 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
                         chain.height());
             }
             long beforeGoRollback = goPeer.preResetHeight(channel).read();
-            if (beforeGoRollback > chain.height()) {
+            // The Go peer's rollback is adopted once, so that an operator can lift the block on endorsement.
+            if (beforeGoRollback > chain.height() && ignored(channel).height() != goPeer.height(channel)) {
                 ledgers.preResetHeight(channel).raise(beforeGoRollback);
+                ignoreBlocks(channel);
             }
         }
     }

@@ -225,6 +225,19 @@ class PrivateDataTakeoverTest {
                 .isEqualTo(new Summary(0, 0, 0));
     }
 
+    @Test
+    void importsTheTransientStoreAgainAfterTheGoPeerHasRunAgain() throws IOException {
+        define(ORG1, ORG2);
+        endorse("first", write("key", 10));
+        assertThat(takeOver().join()).isEqualTo(new Summary(0, 1, 0));
+
+        endorse("second", write("key", 10));
+        commit("between", true);
+
+        assertThat(takeOver().join()).isEqualTo(new Summary(1, 1, 0));
+        assertThat(isInTheTransientStore("second")).isTrue();
+    }
+
     /** A Go peer that endorses for a collection of other organisations holds the only copy until a member asks for it. */
     @Test
     void importsUncommittedSetsOfOtherOrganisationsCollections() throws IOException {
@@ -312,7 +325,7 @@ class PrivateDataTakeoverTest {
         TxPvtReadWriteSetWithConfigInfo.Builder entry = TxPvtReadWriteSetWithConfigInfo.newBuilder();
         entry.getPvtRwsetBuilder().addNsPvtRwsetBuilder().setNamespace("basic").addCollectionPvtRwset(ofPrices(set));
         uncommitted.put(
-                copyFromUtf8("handmade\0P\0" + transaction + "\0uuid"),
+                copyFromUtf8("handmade\0P\0" + transaction + "\0uuid\0\1\2"),
                 copyFromUtf8("\0").concat(entry.build().toByteString()));
     }
 
