@@ -6,6 +6,7 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.ledger.takeover.GoPeerSurvey;
+import dev.grapevine.ledger.takeover.HandBack;
 import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
@@ -27,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Changes the data directory of a peer that is not running, as Fabric's offline {@code peer node} commands do and with their error texts. Each
- * operation can be killed and repeated. The operations also apply to a Go peer's channels that have not been taken over yet, but they never
- * change the Go peer's files.
+ * operation can be killed and repeated. The operations also apply to a Go peer's channels that have not been taken over yet, but only
+ * {@link #handBack} writes into the Go peer's directories.
  */
 public final class StoppedPeer {
     private static final Logger LOG = LoggerFactory.getLogger(StoppedPeer.class);
@@ -223,6 +224,13 @@ public final class StoppedPeer {
         }
         ChannelId channel = new ChannelId(name);
         return ledgers.contains(channel) || takeover.offers(channel) ? Optional.of(channel) : Optional.empty();
+    }
+
+    /** Prepares to hand private data back to the Go peer. The result is valid only while the operation runs. */
+    public HandBack handBack() throws IOException {
+        HandBack handBack = new HandBack(takeover.folder());
+        lock.claim();
+        return handBack;
     }
 
     /** Whether the Go peer's ledgers have the data format of Fabric v1, which only a Go peer can upgrade. */

@@ -1,6 +1,5 @@
 package dev.grapevine.peer;
 
-import java.util.Arrays;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,6 +25,7 @@ import dev.grapevine.services.endorser.EndorserService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Block;

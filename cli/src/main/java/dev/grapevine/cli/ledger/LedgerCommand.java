@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.KeyText;
 import dev.grapevine.cli.ValueText;
+import dev.grapevine.cli.node.HandBackCommand;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyState;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             BackupCommand.class,
             CompareCommand.class,
+            HandBackCommand.class,
             MissingCommand.class,
             PruneCommand.class,
             QueryCommand.class,

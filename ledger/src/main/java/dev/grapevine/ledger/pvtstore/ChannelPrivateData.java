@@ -206,6 +206,17 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         return now.obstacle() == null && !now.isCommitted(block);
     }
 
+    /** Whether any write set of this or a later block is stored. */
+    public boolean hasSetsFrom(long block) {
+        return tables.chain.use(open -> {
+            try (RocksIterator rows = open.db().newIterator(open.of(Table.PRIVATE_SETS))) {
+                rows.seek(Keys.number(block));
+                rows.status();
+                return rows.isValid();
+            }
+        });
+    }
+
     /** Whether a collection is defined. */
     public boolean exists(Space collection) {
         return state.get().definition(collection).isPresent();

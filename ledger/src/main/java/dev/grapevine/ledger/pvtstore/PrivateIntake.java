@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.pvtstore;
 
-import java.util.Set;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.TransactionPosition;
 import dev.grapevine.ledger.definition.Definition;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
@@ -98,7 +98,8 @@ final class PrivateIntake {
     private void eraseIfPurged(PrivateWriteSet set) {
         Set<ByteString> keys = PrivateSet.read(set.writes()).orElseThrow().keyHashes();
         tables.write(changes -> {
-            if (!changes.purgedSince(set.collection(), keys, Height.ofBlock(set.height())).isEmpty()) {
+            if (!changes.purgedSince(set.collection(), keys, Height.ofBlock(set.height()))
+                    .isEmpty()) {
                 Erasure.order(changes, tables.now());
             }
         });
@@ -112,7 +113,8 @@ final class PrivateIntake {
         }
         nextEviction.put(sender, tables.now().plus(BETWEEN_EVICTIONS));
         PushAge age = new PushAge(tables, STALE);
-        tables.state.exclusively(() -> tables.pushed.removeIf(push -> push.sender().equals(sender) && age.isOver(push)));
+        tables.state.exclusively(
+                () -> tables.pushed.removeIf(push -> push.sender().equals(sender) && age.isOver(push)));
         return tables.pushed.add(set, sender, tables.now(), height.getAsLong());
     }
 

@@ -40,6 +40,12 @@ public final class PrivateRows {
         return join(notes(transaction), StateKeys.entry(collection, hash));
     }
 
+    /** The transaction's id in the key of a note. */
+    static ByteString transactionOfNote(byte[] note) {
+        return ByteString.copyFrom(
+                note, 1 + Integer.BYTES, ByteBuffer.wrap(note).getInt(1));
+    }
+
     /** The collection in the key of a note. */
     static Space collectionOfNote(byte[] note) {
         int start = 1 + Integer.BYTES + ByteBuffer.wrap(note).getInt(1);
@@ -78,7 +84,8 @@ public final class PrivateRows {
         return new SetId(new Height(row.getLong(), row.getInt()), Space.ofQualifiedName(ByteString.copyFrom(row)));
     }
 
-    private static byte[] place(Height place) {
+    /** The beginning of the keys of a transaction's sets. */
+    static byte[] place(Height place) {
         return ByteBuffer.allocate(PLACE_BYTES)
                 .putLong(place.block())
                 .putInt((int) place.transaction())

@@ -44,8 +44,7 @@ final class PrivateUpkeep implements AutoCloseable {
     }
 
     private void round() {
-        execute(() -> tables.state.exclusively(
-                () -> tables.pushed.removeIf(new PushAge(tables, MAX_AGE)::isOver)));
+        execute(() -> tables.state.exclusively(() -> tables.pushed.removeIf(new PushAge(tables, MAX_AGE)::isOver)));
         execute(erasure::look);
         scanSoon();
     }

@@ -95,7 +95,10 @@ final class TransientStore {
     Verdict<Boolean> add(PrivateWriteSet pushed, ByteString sender, Instant arrival, long height) {
         byte[] key = PrivateRows.note(pushed.transaction(), pushed.collection(), Sha256.of(pushed.writes()));
         Note note = new Note(
-                pushed.height(), arrival.getEpochSecond(), Math.max(pushed.writes().size(), MIN_CHARGE), sender);
+                pushed.height(),
+                arrival.getEpochSecond(),
+                Math.max(pushed.writes().size(), MIN_CHARGE),
+                sender);
         if (chain.get(Table.TRANSIENT, key).isPresent()) {
             return Verdict.accepted(false);
         }
@@ -159,7 +162,8 @@ final class TransientStore {
 
     /** Removes the sets that were pushed for a transaction. */
     void remove(RocksTables open, WriteBatch batch, ByteString transaction) throws RocksDBException {
-        TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(transaction), (key, note) -> delete(open, batch, key, note));
+        TableRows.each(
+                open, Table.TRANSIENT, PrivateRows.notes(transaction), (key, note) -> delete(open, batch, key, note));
     }
 
     /** Removes the sets that are filed below a height. */

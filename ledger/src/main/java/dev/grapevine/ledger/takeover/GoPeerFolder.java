@@ -11,8 +11,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -94,6 +98,44 @@ record GoPeerFolder(Path root) {
         return new PreResetHeight(chains().resolve(channel.name()));
     }
 
+    Path transientStore() {
+        return root.resolve("transientstore");
+    }
+
+    /** The first block for which the Go peer looks for private data. After its own rollback, its private data store is ahead of its blocks. */
+    long privateDataHeight(ChannelId channel) throws IOException {
+        long height = has(channel) ? height(channel) : 0;
+        for (ByteString lastBlock : currentPrivateRows(channel + "\0\1").values()) {
+            height = Math.max(height, lastBlock.newCodedInput().readRawVarint64() + 1);
+        }
+        return height;
+    }
+
+    /**
+     * The write sets that the Go peer is entitled to and has committed its blocks without, from both of its lists. A key has the complement of the
+     * block number without its leading bytes of ones, which it counts, then the chaincode, a zero and the collection. A value is a bit set of
+     * transactions: its length, then its words.
+     */
+    SortedSet<SetId> missingSets(ChannelId channel) throws IOException {
+        SortedSet<SetId> sets = new TreeSet<>();
+        for (String prefix : List.of(channel + "\0\4", channel + "\0\10")) {
+            currentPrivateRows(prefix).forEach((row, bits) -> {
+                ByteString key = row.substring(prefix.length());
+                int end = 1 + Long.BYTES - key.byteAt(0);
+                long block = ~number(key.substring(1, end), -1);
+                ByteString chaincode = untilZero(key.substring(end));
+                Space collection = new Space(chaincode, key.substring(end + chaincode.size() + 1));
+                BitSet.valueOf(bits.substring(Long.BYTES).asReadOnlyByteBuffer().asLongBuffer()).stream()
+                        .forEach(transaction -> sets.add(new SetId(new Height(block, transaction), collection)));
+            });
+        }
+        return sets;
+    }
+
+    private Map<ByteString, ByteString> currentPrivateRows(String prefix) throws IOException {
+        return LevelDbFiles.current(root.resolve("ledgersData/pvtdataStore"), ByteString.copyFromUtf8(prefix));
+    }
+
     /** The keys of these rows are the place of the transaction, the chaincode, a zero and the collection. */
     void readCommittedSets(ChannelId channel, BiConsumer<SetId, ByteString> reader) throws IOException {
         readRows("ledgersData/pvtdataStore", channel + "\0\2", (key, value) -> {
@@ -130,7 +172,8 @@ record GoPeerFolder(Path root) {
             ByteString rest = key.substring(transaction.size() + 1);
             long height = number(rest.substring(untilZero(rest).size() + 2), 0);
             TxPvtReadWriteSetWithConfigInfo entry = TxPvtReadWriteSetWithConfigInfo.parseFrom(value.substring(1));
-            PrivateWriteSet.split(transaction, entry.toBuilder().setEndorsedAt(height).build())
+            PrivateWriteSet.split(
+                            transaction, entry.toBuilder().setEndorsedAt(height).build())
                     .forEach(reader);
         });
     }
@@ -139,7 +182,7 @@ record GoPeerFolder(Path root) {
     private static long number(ByteString bytes, long start) {
         long number = start;
         for (byte next : bytes.toByteArray()) {
-            number = number << Byte.SIZE | Byte.toUnsignedLong(next);
+            number = (number << Byte.SIZE) | Byte.toUnsignedLong(next);
         }
         return number;
     }

@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
@@ -20,15 +22,15 @@ import java.util.zip.CRC32C;
  * RocksDB no longer reads these tables. Entries come in no order, and overwritten ones may be among them.
  */
 final class LevelDbFiles {
-    private static final int LOG_BLOCK = 32 << 10;
-    private static final int LOG_HEADER = 7;
-    private static final int FULL = 1;
-    private static final int LAST = 4;
+    static final int LOG_BLOCK = 32 << 10;
+    static final int LOG_HEADER = 7;
+    static final int FULL = 1;
+    static final int LAST = 4;
     private static final int FOOTER = 48;
     private static final long TABLE_MAGIC = 0xdb4775248b80fb57L;
     private static final int BLOCK_TRAILER = 5;
     private static final int SNAPPY = 1;
-    private static final int PUT = 1;
+    static final int PUT = 1;
     private static final int CRC_MASK = 0xa282ead8;
     private static final int CRC_ROTATION = 15;
 
@@ -57,25 +59,94 @@ final class LevelDbFiles {
             if (file.toString().endsWith(".ldb")) {
                 readTable(file, reader);
             } else {
-                readLog(Files.readAllBytes(file), reader);
+                readLog(file, batch -> readBatch(batch, reader));
             }
         }
     }
 
     /** The tables and logs, by name; none if there is no such folder. */
     static List<Path> withEntries(Path folder) throws IOException {
+        return list(folder).stream()
+                .filter(file ->
+                        file.toString().endsWith(".ldb") || file.toString().endsWith(".log"))
+                .toList();
+    }
+
+    /** The newest value of each key that begins with a prefix and is not deleted. */
+    static Map<ByteString, ByteString> current(Path folder, ByteString prefix) throws IOException {
+        Map<ByteString, Entry> newest = new HashMap<>();
+        read(folder, entry -> {
+            if (entry.key().startsWith(prefix)) {
+                newest.merge(entry.key(), entry, (one, other) -> one.sequence() > other.sequence() ? one : other);
+            }
+        });
+        Map<ByteString, ByteString> values = new HashMap<>();
+        newest.forEach((key, entry) -> entry.value().ifPresent(value -> values.put(key, value)));
+        return values;
+    }
+
+    /** The highest sequence number in use. Only the manifest remembers those of entries that a compaction has dropped. */
+    static long lastSequence(Path folder) throws IOException {
+        LongAccumulator last = new LongAccumulator(Math::max, 0);
+        for (Path file : list(folder)) {
+            if (file.getFileName().toString().startsWith("MANIFEST-")) {
+                readLog(file, edit -> readSequences(file, edit, last));
+            } else if (file.toString().endsWith(".log")) {
+                readLog(file, batch -> last.accumulate(batch.readFixed64() + batch.readFixed32()));
+            }
+        }
+        return last.get();
+    }
+
+    /** A record of the manifest consists of tagged fields, each a series of numbers (n), sequence numbers (s) and byte strings (b). */
+    private static void readSequences(Path file, CodedInputStream edit, LongAccumulator last) throws IOException {
+        while (!edit.isAtEnd()) {
+            String parts = switch (edit.readRawVarint32()) {
+                case 1 -> "b";
+                case 2, 3, 9 -> "n";
+                case 4 -> "s";
+                case 5 -> "nb";
+                case 6 -> "nn";
+                case 7 -> "nnnbb";
+                default -> throw new IOException(file + " has a field of an unknown kind");
+            };
+            for (int index = 0; index < parts.length(); index++) {
+                long number = edit.readRawVarint64();
+                if (parts.charAt(index) == 'b') {
+                    edit.skipRawBytes((int) number);
+                } else if (parts.charAt(index) == 's') {
+                    last.accumulate(number);
+                }
+            }
+        }
+    }
+
+    /** The highest number in the name of a file. Logs, tables and manifests share one series. */
+    static long lastFileNumber(Path folder) throws IOException {
+        return list(folder).stream()
+                .map(file -> file.getFileName().toString().replaceAll("\\D", ""))
+                .filter(digits -> digits.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .max()
+                .orElse(0);
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".ldb") || file.toString().endsWith(".log"))
-                    .sorted()
-                    .toList();
+            return files.sorted().toList();
         }
     }
 
+    private interface RecordReader {
+        void read(CodedInputStream record) throws IOException;
+    }
+
     /** A log consists of blocks, and these of the fragments of write batches. It ends at the first fragment that a crash has torn. */
-    private static void readLog(byte[] log, Reader reader) throws IOException {
+    private static void readLog(Path file, RecordReader reader) throws IOException {
+        byte[] log = Files.readAllBytes(file);
         ByteBuffer numbers = ByteBuffer.wrap(log).order(ByteOrder.LITTLE_ENDIAN);
         ByteString batch = ByteString.EMPTY;
         int at = 0;
@@ -87,7 +158,7 @@ final class LevelDbFiles {
             }
             batch = batch.concat(ByteString.copyFrom(log, content, length));
             if (log[content - 1] == FULL || log[content - 1] == LAST) {
-                readBatch(batch.newCodedInput(), reader);
+                reader.read(batch.newCodedInput());
                 batch = ByteString.EMPTY;
             }
             at = content + length;
@@ -165,7 +236,7 @@ final class LevelDbFiles {
         return rows;
     }
 
-    private static int checksum(byte[] bytes, int offset, int length) {
+    static int checksum(byte[] bytes, int offset, int length) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, offset, length);
         return Integer.rotateRight((int) crc.getValue(), CRC_ROTATION) + CRC_MASK;

@@ -1,8 +1,5 @@
 package dev.grapevine.ledger.takeover;
 
-import java.util.Arrays;
-import java.nio.charset.StandardCharsets;
-import dev.grapevine.proto.DurableFile;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.Kept;
@@ -11,13 +8,16 @@ import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -225,7 +225,15 @@ public final class PrivateDataTakeover {
                 .sum();
     }
 
-    private void finish() {
+    private void finish() throws IOException {
+        long goHeight = goPeer.height(ledger.channel());
+        if (privateData.hasSetsFrom(goHeight)) {
+            LOG.info(
+                    "This peer holds private data that the Go peer has not committed: channel={} goHeight={}. Run 'grapevine"
+                            + " ledger hand-back' before you start the Go peer again",
+                    ledger.channel(),
+                    goHeight);
+        }
         Summary summary = new Summary(committed, uncommitted, missing());
         LOG.atLevel(summary.missing() == 0 ? Level.INFO : Level.WARN)
                 .log(

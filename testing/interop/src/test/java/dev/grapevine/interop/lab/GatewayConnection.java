@@ -14,6 +14,7 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.PrivateKey;
 import java.time.Duration;
@@ -33,8 +34,10 @@ public final class GatewayConnection implements AutoCloseable {
 
     private final ManagedChannel channel;
     private final Gateway gateway;
+    private final Signer signer;
 
-    private GatewayConnection(ManagedChannel channel, Gateway gateway) {
+    private GatewayConnection(ManagedChannel channel, Gateway gateway, Signer signer) {
+        this.signer = signer;
         this.channel = channel;
         this.gateway = gateway;
     }
@@ -64,6 +67,7 @@ public final class GatewayConnection implements AutoCloseable {
                                     .build())
                     .build();
             Path msp = organisation.user(user).resolve("msp");
+            Signer ofUser = signer.apply(key(msp));
             return new GatewayConnection(
                     channel,
                     Gateway.newInstance()
@@ -71,13 +75,14 @@ public final class GatewayConnection implements AutoCloseable {
                                     organisation.mspId().name(),
                                     CertificateIssuer.read(Folders.onlyFile(msp.resolve("signcerts")))))
                             .hash(hash)
-                            .signer(signer.apply(key(msp)))
+                            .signer(ofUser)
                             .connection(channel)
                             .evaluateOptions(GatewayConnection::bounded)
                             .endorseOptions(GatewayConnection::bounded)
                             .submitOptions(GatewayConnection::bounded)
                             .commitStatusOptions(GatewayConnection::bounded)
-                            .connect());
+                            .connect(),
+                    ofUser);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -94,6 +99,11 @@ public final class GatewayConnection implements AutoCloseable {
         } catch (InvalidKeyException e) {
             throw new IllegalStateException("a key that the library cannot read", e);
         }
+    }
+
+    /** Signs a digest as the user, for a message that does not go through this peer. */
+    public ByteString sign(byte[] digest) throws GeneralSecurityException {
+        return ByteString.copyFrom(signer.sign(digest));
     }
 
     /** The channel, as the library calls it. */

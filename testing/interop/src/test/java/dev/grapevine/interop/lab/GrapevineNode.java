@@ -51,20 +51,26 @@ public final class GrapevineNode extends LabPeer {
             startGoPeer();
             return;
         }
-        if (!PROGRAM.isEmpty()) {
-            launch(List.of(PROGRAM, "node", "start"));
-            return;
-        }
-        launch(List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx256m",
-                "-cp",
-                classPath(),
-                "dev.grapevine.cli.Grapevine",
-                "node",
-                "start"));
+        launch(program("node", "start"));
+    }
+
+    private static List<String> program(String... arguments) {
+        Stream<String> program = PROGRAM.isEmpty()
+                ? Stream.of(
+                        ProcessHandle.current().info().command().orElse("java"),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Xmx256m",
+                        "-cp",
+                        classPath(),
+                        "dev.grapevine.cli.Grapevine")
+                : Stream.of(PROGRAM);
+        return Stream.concat(program, Stream.of(arguments)).toList();
+    }
+
+    /** Runs a {@code grapevine} command in the node's environment, which must succeed, and returns its output. */
+    public String command(String... arguments) {
+        return Command.succeed(network, environment(), program(arguments));
     }
 
     /** Starts Fabric's own peer in its place. */

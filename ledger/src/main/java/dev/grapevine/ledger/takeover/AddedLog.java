@@ -1,0 +1,147 @@
+package dev.grapevine.ledger.takeover;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Adds rows to a LevelDB that is not open, without changing any of its files. The rows go into one more log, which LevelDB replays after its
+ * own when it is opened. The log gets its name only when it is complete and durable, so a kill leaves all rows or none.
+ */
+final class AddedLog implements AutoCloseable {
+    /** LevelDB ignores a file of this name. */
+    private static final String UNFINISHED = "grapevine-unfinished";
+
+    /**
+     * LevelDB skips a batch whose sequence number is too low, and accepts any higher one. The gap covers batches behind a torn fragment, which
+     * LevelDB replays and {@link LevelDbFiles} does not read.
+     */
+    private static final long SEQUENCE_GAP = 1L << 24;
+
+    private static final int FIRST = 2;
+    private static final int MIDDLE = 3;
+
+    private final Path database;
+    private final Path unfinished;
+    private final FileChannel file;
+    private final OutputStream out;
+    private long sequence;
+    private long size;
+
+    AddedLog(Path database) throws IOException {
+        this.database = database;
+        this.sequence = LevelDbFiles.lastSequence(database) + SEQUENCE_GAP;
+        this.unfinished = database.resolve(UNFINISHED);
+        Files.deleteIfExists(unfinished);
+        this.file = FileChannel.open(
+                unfinished,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PrivateFiles.ofFile(unfinished));
+        this.out = new BufferedOutputStream(Channels.newOutputStream(file), LevelDbFiles.LOG_BLOCK);
+    }
+
+    /** Adds rows as one write batch. */
+    void add(Map<ByteString, ByteString> rows) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        CodedOutputStream batch = CodedOutputStream.newInstance(bytes);
+        batch.writeFixed64NoTag(sequence);
+        batch.writeFixed32NoTag(rows.size());
+        for (Map.Entry<ByteString, ByteString> row : rows.entrySet()) {
+            batch.writeRawByte(LevelDbFiles.PUT);
+            batch.writeBytesNoTag(row.getKey());
+            batch.writeBytesNoTag(row.getValue());
+        }
+        batch.flush();
+        sequence += rows.size();
+        writeRecord(bytes.toByteArray());
+    }
+
+    /** No fragment crosses the end of a block, and the end of a block that is too short for a header is filled with zeros. */
+    private void writeRecord(byte[] record) throws IOException {
+        boolean isFirst = true;
+        for (int at = 0; at < record.length; ) {
+            int left = LevelDbFiles.LOG_BLOCK - (int) (size % LevelDbFiles.LOG_BLOCK);
+            if (left < LevelDbFiles.LOG_HEADER) {
+                write(new byte[left]);
+                continue;
+            }
+            int length = Math.min(left - LevelDbFiles.LOG_HEADER, record.length - at);
+            int ending = isFirst ? LevelDbFiles.FULL : LevelDbFiles.LAST;
+            int continued = isFirst ? FIRST : MIDDLE;
+            write(fragment(at + length == record.length ? ending : continued, record, at, length));
+            at += length;
+            isFirst = false;
+        }
+    }
+
+    static byte[] fragment(int type, byte[] record, int from, int length) {
+        byte[] fragment = new byte[LevelDbFiles.LOG_HEADER + length];
+        ByteBuffer fields = ByteBuffer.wrap(fragment).order(ByteOrder.LITTLE_ENDIAN);
+        fields.putInt(0).putShort((short) length).put((byte) type).put(record, from, length);
+        fields.putInt(0, LevelDbFiles.checksum(fragment, LevelDbFiles.LOG_HEADER - 1, length + 1));
+        return fragment;
+    }
+
+    private void write(byte[] bytes) throws IOException {
+        out.write(bytes);
+        size += bytes.length;
+    }
+
+    /** Makes the rows part of the database, in a file with the owner and the permissions of its other files. Without rows it does nothing. */
+    void commit() throws IOException {
+        if (size == 0) {
+            return;
+        }
+        out.flush();
+        adoptOwnerAndPermissions();
+        file.force(true);
+        String name = String.format(Locale.ROOT, "%06d.log", LevelDbFiles.lastFileNumber(database) + 1);
+        Files.move(unfinished, database.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        ChannelFolders.sync(database);
+    }
+
+    private void adoptOwnerAndPermissions() throws IOException {
+        PosixFileAttributeView own =
+                Files.getFileAttributeView(unfinished, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (own == null) {
+            return;
+        }
+        PosixFileAttributes model = Files.readAttributes(database.resolve("CURRENT"), PosixFileAttributes.class);
+        try {
+            own.setPermissions(model.permissions());
+            own.setGroup(model.group());
+            own.setOwner(model.owner());
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot create a file of " + model.owner().getName() + ":"
+                            + model.group().getName() + " in " + database + "; run the command as that user",
+                    e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (file) {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+}
