@@ -139,6 +139,17 @@ public final class IndexDeclarations {
             earlier.forEach(
                     id -> indexes.addAll(PackageIndexes.of(ofEarlier(id)).indexes()));
             indexes.addAll(current.indexes());
+            current.indexes().stream()
+                    .map(IndexCatalog.Index::collection)
+                    .filter(collection -> !collection.isEmpty() && !collections.contains(collection))
+                    .distinct()
+                    .forEach(collection -> log.error(
+                            "Cannot create an index for an undefined collection: channel={} chaincode={} collection={}."
+                                    + " Only the collections in the chaincode definition can have indexes, and implicit"
+                                    + " collections cannot",
+                            channel,
+                            chaincode.name(),
+                            collection));
             indexes.removeIf(index -> !index.collection().isEmpty() && !collections.contains(index.collection()));
             catalog.get().declare(chaincode.name(), new Declaration(chaincode.sequence(), packageId, height, indexes));
             return true;
