@@ -88,6 +88,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     public PrivateValues privateValues = PrivateValues.NONE;
     public Optional<DocumentState> documents = Optional.empty();
     public boolean hasState = true;
+    public boolean hasRoomForLargeMessages = true;
     public int openMoments;
 
     private final Map<Space, NavigableMap<ByteString, StateEntry>> state = new HashMap<>();
@@ -166,6 +167,11 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                     @Override
                     public void send(ChaincodeMessage message) {
                         said.add(message);
+                    }
+
+                    @Override
+                    public boolean offerLarge(ChaincodeMessage message) {
+                        return hasRoomForLargeMessages && said.add(message);
                     }
 
                     @Override

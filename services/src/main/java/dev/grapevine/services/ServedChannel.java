@@ -8,6 +8,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.access.MomentTask;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.commit.RocksLedger;
@@ -20,7 +21,9 @@ import dev.grapevine.services.deliver.DeliverChain;
 import dev.grapevine.state.Lag;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.Block;
 
 /** A channel as the services see it: its ledger, its configuration, and who may use which of its resources. Safe from any thread. */
@@ -30,6 +33,7 @@ public final class ServedChannel implements EndorsingChannel {
 
     private final RocksLedger ledger;
     private final ChannelLedger readable;
+    private final Executor readers;
     private final NetworkTrust trust;
     private final AccessControl access;
     private volatile Lag lag = Lag.NONE;
@@ -37,6 +41,7 @@ public final class ServedChannel implements EndorsingChannel {
     /** @param readers where the questions to {@link #readable} are answered */
     public ServedChannel(RocksLedger ledger, Executor readers, NetworkTrust trust, AccessControl access) {
         this.ledger = ledger;
+        this.readers = readers;
         this.readable = new ChannelLedger(ledger, readers);
         this.trust = trust;
         this.access = access;
@@ -63,6 +68,11 @@ public final class ServedChannel implements EndorsingChannel {
 
     public void setLag(Lag now) {
         lag = now;
+    }
+
+    /** Runs a read of the current state, as {@link MomentTask#read} does. */
+    public <T> CompletableFuture<T> read(Function<LedgerMoment, T> read) {
+        return MomentTask.read(ledger::moment, readers, read);
     }
 
     /** The stored blocks. */

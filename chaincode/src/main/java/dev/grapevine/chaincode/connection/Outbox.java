@@ -17,9 +17,14 @@ public final class Outbox {
         void finish();
     }
 
+    private record Unsent(ChaincodeMessage message, Object user) {}
+
     private final Call call;
     private final FairLimit memory;
-    private final Queue<ChaincodeMessage> unsent = new ArrayDeque<>();
+    private final Queue<Unsent> unsent = new ArrayDeque<>();
+    /** Large messages have a share of their own, so that they leave room for the errors that replace them. */
+    private final Object large = new Object();
+
     private boolean closed;
 
     public Outbox(Call call, FairLimit memory) {
@@ -28,7 +33,16 @@ public final class Outbox {
     }
 
     /** False if there is no room for the message. */
-    public synchronized boolean offer(ChaincodeMessage message) {
+    public boolean offer(ChaincodeMessage message) {
+        return offer(message, this);
+    }
+
+    /** As {@link #offer}, for a large message whose refusal fails only its transaction. */
+    public boolean offerLarge(ChaincodeMessage message) {
+        return offer(message, large);
+    }
+
+    private synchronized boolean offer(ChaincodeMessage message, Object user) {
         if (closed) {
             return true;
         }
@@ -36,22 +50,26 @@ public final class Outbox {
             call.write(message);
             return true;
         }
-        return memory.take(this, message.getSerializedSize()) && unsent.add(message);
+        return memory.take(user, message.getSerializedSize()) && unsent.add(new Unsent(message, user));
     }
 
     /** Sends as many waiting messages as the call accepts. */
     public synchronized void drain() {
         while (!unsent.isEmpty() && call.isReady()) {
-            ChaincodeMessage next = unsent.remove();
-            memory.give(this, next.getSerializedSize());
-            call.write(next);
+            Unsent next = unsent.remove();
+            refund(next);
+            call.write(next.message());
         }
+    }
+
+    private void refund(Unsent gone) {
+        memory.give(gone.user(), gone.message().getSerializedSize());
     }
 
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            unsent.forEach(message -> memory.give(this, message.getSerializedSize()));
+            unsent.forEach(this::refund);
             unsent.clear();
             call.finish();
         }

@@ -78,6 +78,11 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage>
     }
 
     @Override
+    public boolean offerLarge(ChaincodeMessage message) {
+        return outbox.offerLarge(message);
+    }
+
+    @Override
     public void send(ChaincodeMessage message) {
         if (!outbox.offer(message)) {
             stream.end("the chaincode at " + address.address() + " does not read what it is sent; restart it");

@@ -3,6 +3,7 @@ package dev.grapevine.chaincode.conversation;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Meters;
 import java.util.Map;
@@ -33,6 +34,12 @@ public final class ChaincodeStream {
     public interface Wire {
         /** Safe from any thread. */
         void send(ChaincodeMessage message);
+
+        /** Sends a large message unless there is no room for it, which leaves the stream open. Safe from any thread. */
+        default boolean offerLarge(ChaincodeMessage message) {
+            send(message);
+            return true;
+        }
 
         void close();
     }
@@ -175,6 +182,15 @@ public final class ChaincodeStream {
     /** Whether the last transaction that has ended has run into its timeout. */
     public boolean isStalled() {
         return stalled;
+    }
+
+    /** Sends a message of a transaction; returns false if it is large, and the chaincode has not read enough of the earlier ones. */
+    boolean offer(ChaincodeMessage message) {
+        if (message.getSerializedSize() > ReadTurns.SMALL_VALUE && !ended.isDone()) {
+            return wire.offerLarge(message);
+        }
+        send(message);
+        return true;
     }
 
     void send(ChaincodeMessage message) {

@@ -41,6 +41,9 @@ public final class Conversation implements ChaincodeStream.Transaction {
     private final Queue<ChaincodeMessage> unanswered = new ArrayDeque<>();
 
     private final CompletableFuture<ChaincodeMessage> last = new CompletableFuture<>();
+    /** Whether the lane has a task that ends the transaction. A query that holds up the lane then stops. */
+    private volatile boolean ending;
+
     private boolean parked;
     private boolean hasLogged;
     private Runnable stopTimer = () -> {};
@@ -50,7 +53,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
         this.invocation = invocation;
         this.calls = calls;
         this.lane = lane;
-        this.state = new StateRequests(invocation);
+        this.state = new StateRequests(invocation, () -> ending);
     }
 
     /**
@@ -62,8 +65,8 @@ public final class Conversation implements ChaincodeStream.Transaction {
             ChaincodeStream stream, Invocation invocation, Calls calls, Deadlines deadlines, Executor lane) {
         Conversation conversation = new Conversation(stream, invocation, calls, lane);
         stream.begin(invocation.channelName(), invocation.proposal().transactionId(), conversation);
-        conversation.stopTimer = deadlines.begin(() -> lane.execute(conversation::timeOut));
-        stream.send(conversation
+        conversation.stopTimer = deadlines.begin(() -> conversation.end(conversation::timeOut));
+        conversation.send(conversation
                 .message(
                         invocation.input().getIsInit() ? ChaincodeMessage.Type.INIT : ChaincodeMessage.Type.TRANSACTION,
                         invocation.input().toByteString())
@@ -89,14 +92,19 @@ public final class Conversation implements ChaincodeStream.Transaction {
         } catch (MemoryAccount.ExceededException e) {
             // The lane may be busy for a while, and a flood must not queue one task for each message meanwhile.
             stream.finish(invocation.channelName(), invocation.proposal().transactionId());
-            lane.execute(() -> fail(EndorsementException.text(e)));
+            end(() -> fail(EndorsementException.text(e)));
             turnAway(message, EndorsementException.text(e));
         }
     }
 
     @Override
     public void lost() {
-        lane.execute(() -> fail(ChaincodeStream.TERMINATED));
+        end(() -> fail(ChaincodeStream.TERMINATED));
+    }
+
+    private void end(Runnable task) {
+        lane.execute(task);
+        ending = true;
     }
 
     private static boolean isLast(ChaincodeMessage message) {
@@ -156,7 +164,11 @@ public final class Conversation implements ChaincodeStream.Transaction {
             refuse(request, e.text(), begun);
         } catch (MemoryAccount.ExceededException | IllegalStateException e) {
             // The chaincode must not go on as if a key were missing, when the ledger has been closed for example.
-            fail(EndorsementException.text(e));
+            if (ending) {
+                parked = true;
+            } else {
+                fail(EndorsementException.text(e));
+            }
         } catch (RuntimeException e) {
             log.error("Cannot serve a shim request: chaincode={}", invocation.chaincode(), e);
             fail("this peer has failed at " + request.getType() + ": " + e);
@@ -176,9 +188,19 @@ public final class Conversation implements ChaincodeStream.Transaction {
     }
 
     private void reply(ChaincodeMessage request, ByteString payload, long begun) {
-        unanswered.remove();
-        stream.send(message(ChaincodeMessage.Type.RESPONSE, payload).build());
-        count(request, true, begun);
+        if (send(message(ChaincodeMessage.Type.RESPONSE, payload).build())) {
+            unanswered.remove();
+            count(request, true, begun);
+        }
+    }
+
+    /** Fails the transaction, and returns false, if there is no room for the message. */
+    private boolean send(ChaincodeMessage message) {
+        boolean sent = stream.offer(message);
+        if (!sent) {
+            fail(EndorsementException.text(new MemoryAccount.ExceededException(stream.id())));
+        }
+        return sent;
     }
 
     /** The Java shim hides the text of an error from the contract, so the log has the first error of each transaction. */

@@ -4,6 +4,7 @@ import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.simulator.Simulator;
+import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 
 /**
@@ -16,6 +17,7 @@ import org.hyperledger.fabric.protos.peer.ChaincodeInput;
  * @param simulator what it reads and writes
  * @param limits for queries and private data
  * @param memory charged for what the chaincode makes the peer hold
+ * @param cancelled whether the client no longer waits for the proposal
  */
 public record Invocation(
         UnpackedProposal proposal,
@@ -24,7 +26,20 @@ public record Invocation(
         ChannelConfig channel,
         Simulator simulator,
         Limits limits,
-        MemoryAccount memory) {
+        MemoryAccount memory,
+        BooleanSupplier cancelled) {
+    /** An invocation whose client cannot cancel it. */
+    public Invocation(
+            UnpackedProposal proposal,
+            String chaincode,
+            ChaincodeInput input,
+            ChannelConfig channel,
+            Simulator simulator,
+            Limits limits,
+            MemoryAccount memory) {
+        this(proposal, chaincode, input, channel, simulator, limits, memory, () -> false);
+    }
+
     /**
      * Settings that show in results.
      *

@@ -16,7 +16,7 @@ public final class MemoryAccount implements AutoCloseable {
     static final class ExceededException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private ExceededException(PackageId chaincode) {
+        ExceededException(PackageId chaincode) {
             super(
                     "the transactions of chaincode " + chaincode
                             + " exceed this peer's memory quota for one chaincode; use pagination and smaller writes,"

@@ -1,5 +1,6 @@
 package dev.grapevine.chaincode.conversation;
 
+import com.google.common.primitives.Ints;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ final class OpenQuery implements AutoCloseable {
         @Nullable
         ByteString next();
 
-        /** The memory that is held for later results, beyond that of the next batch. */
+        /** The memory that is held for later results. */
         default long heldBytes() {
             return 0;
         }
@@ -46,8 +47,10 @@ final class OpenQuery implements AutoCloseable {
     /** For the results of the response that is being filled. */
     private long chargedForResponse;
 
-    /** For the results of the last answer, of which the cursor holds about as many for the next, and for what it holds beyond those. */
+    /** For the results of the last answer, until the chaincode asks for more. */
     private long chargedBetween;
+
+    private long chargedForCursor;
 
     private OpenQuery(Results results, MemoryAccount memory, int limit, int batch) {
         this.results = results;
@@ -70,9 +73,17 @@ final class OpenQuery implements AutoCloseable {
     boolean fill(BooleanSupplier timeIsUp) {
         memory.refund(chargedBetween);
         chargedBetween = 0;
+        chargeCursor();
+        try {
+            return take(timeIsUp);
+        } finally {
+            chargeCursor();
+        }
+    }
+
+    private boolean take(BooleanSupplier timeIsUp) {
         for (int before = taken; pending.size() <= batch && taken < limit; ) {
             if ((taken > before && timeIsUp.getAsBoolean()) || !results.search(timeIsUp)) {
-                chargeCursor();
                 return false;
             }
             ByteString next = results.next();
@@ -87,8 +98,11 @@ final class OpenQuery implements AutoCloseable {
     }
 
     private void chargeCursor() {
-        if (results.heldBytes() > 0) {
-            chargedBetween += memory.charge((int) Math.min(Integer.MAX_VALUE, results.heldBytes()));
+        long held = results.heldBytes();
+        memory.refund(chargedForCursor);
+        chargedForCursor = 0;
+        if (held > 0) {
+            chargedForCursor = memory.charge(Ints.saturatedCast(held));
         }
     }
 
@@ -100,17 +114,16 @@ final class OpenQuery implements AutoCloseable {
         List<ByteString> sent = more ? pending.subList(0, batch) : pending;
         sent.forEach(result -> answer.addResults(QueryResultBytes.newBuilder().setResultBytes(result)));
         sent.clear();
-        chargedBetween += chargedForResponse;
-        chargedForResponse = 0;
-        if (more) {
-            chargeCursor();
-        }
+        long ahead = more ? pending.get(0).size() : 0;
+        chargedBetween += chargedForResponse - ahead;
+        chargedForResponse = ahead;
         return answer;
     }
 
     @Override
     public void close() {
-        memory.refund(chargedForResponse + chargedBetween);
+        memory.refund(chargedForResponse + chargedBetween + chargedForCursor);
+        chargedForCursor = 0;
         chargedForResponse = 0;
         chargedBetween = 0;
         results.close();

@@ -34,7 +34,14 @@ final class QueryResults {
                 }
                 // The simulator keeps the key for the read set.
                 long unused = memory.charge(range.key().size());
-                return keyAndValue(namespace, range.key(), simulator.rangeValue(range.value()));
+                ByteString result = keyAndValue(namespace, range.key(), simulator.rangeValue(range.value()));
+                range.release();
+                return result;
+            }
+
+            @Override
+            public long heldBytes() {
+                return range.heldBytes();
             }
 
             @Override
@@ -58,7 +65,9 @@ final class QueryResults {
                 }
                 // The simulator keeps the key for the read set.
                 long unused = memory.charge(query.key().size());
-                return keyAndValue(namespace, query.key(), query.value());
+                ByteString result = keyAndValue(namespace, query.key(), query.value());
+                query.release();
+                return result;
             }
 
             @Override
@@ -77,7 +86,10 @@ final class QueryResults {
         return new OpenQuery.Results() {
             @Override
             public @Nullable ByteString next() {
-                return keys.next() ? keyAndValue(namespace, keys.key(), simulator.rangeValue(keys.value())) : null;
+                ByteString result =
+                        keys.next() ? keyAndValue(namespace, keys.key(), simulator.rangeValue(keys.value())) : null;
+                keys.release();
+                return result;
             }
 
             @Override

@@ -5,6 +5,7 @@ import dev.grapevine.chaincode.conversation.PrivateAccess.Use;
 import dev.grapevine.ledger.query.Query;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RangeScan;
+import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.RichQuery;
 import dev.grapevine.ledger.simulator.Simulator;
@@ -53,11 +54,14 @@ final class StateQueries implements AutoCloseable {
     private final int limit;
     private final MemoryAccount memory;
     private final PrivateAccess collections;
+    private final BooleanSupplier abandoned;
     private final Map<String, OpenQuery> open = new HashMap<>();
     /** The request that has paused, and that the conversation repeats before any other. */
     private @Nullable Response paused;
 
-    StateQueries(Invocation invocation, PrivateAccess collections) {
+    /** @param abandoned whether nobody waits for the results any more */
+    StateQueries(Invocation invocation, PrivateAccess collections, BooleanSupplier abandoned) {
+        this.abandoned = abandoned;
         this.simulator = invocation.simulator();
         this.namespace = ByteString.copyFromUtf8(invocation.chaincode());
         this.limit = invocation.limits().queryResults();
@@ -67,15 +71,26 @@ final class StateQueries implements AutoCloseable {
 
     /** As {@link StateRequests#answer}. */
     ByteString answer(ChaincodeMessage.Type type, ByteString payload) {
-        Response response = paused == null ? begin(type, payload) : paused;
+        ReadTurns turns = simulator.moment().turns();
+        return turns.run(abandoned, () -> {
+            turns.requireWanted();
+            return resume(paused == null ? begin(type, payload) : paused);
+        });
+    }
+
+    private ByteString resume(Response response) {
         paused = null;
         long end = System.nanoTime() + TURN.toNanos();
-        ByteString answer = response.complete(() -> System.nanoTime() - end > 0);
-        if (answer == null) {
+        try {
+            ByteString answer = response.complete(() -> System.nanoTime() - end > 0);
+            if (answer == null) {
+                throw new RetryLaterException("the query has not finished", CompletableFuture.completedFuture(true));
+            }
+            return answer;
+        } catch (RetryLaterException e) {
             paused = response;
-            throw new RetryLaterException("the query has not finished", CompletableFuture.completedFuture(true));
+            throw e;
         }
-        return answer;
     }
 
     private Response begin(ChaincodeMessage.Type type, ByteString payload) {
@@ -172,12 +187,11 @@ final class StateQueries implements AutoCloseable {
                 return null;
             }
             QueryResponse.Builder answer = query.answer(id);
-            close(id);
             QueryResponseMetadata metadata = QueryResponseMetadata.newBuilder()
                     .setFetchedRecordsCount(answer.getResultsCount())
                     .setBookmarkBytes(bookmark)
                     .build();
-            return answer.setMetadata(metadata.toByteString()).build().toByteString();
+            return send(answer.setMetadata(metadata.toByteString()).build());
         });
     }
 
@@ -204,12 +218,17 @@ final class StateQueries implements AutoCloseable {
             if (!query.fill(timeIsUp)) {
                 return null;
             }
-            QueryResponse answer = query.answer(id).build();
-            if (!answer.getHasMore()) {
-                close(id);
-            }
-            return answer.toByteString();
+            return send(query.answer(id).build());
         });
+    }
+
+    /** The results stay charged while they are copied. */
+    private ByteString send(QueryResponse answer) {
+        ByteString payload = answer.toByteString();
+        if (!answer.getHasMore()) {
+            close(answer.getId());
+        }
+        return payload;
     }
 
     private Response closingOnError(String id, Response response) {
@@ -217,7 +236,9 @@ final class StateQueries implements AutoCloseable {
             try {
                 return response.complete(timeIsUp);
             } catch (EndorsementException e) {
-                close(id);
+                if (!(e instanceof RetryLaterException)) {
+                    close(id);
+                }
                 throw e;
             }
         };

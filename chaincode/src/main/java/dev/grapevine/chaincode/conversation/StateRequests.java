@@ -5,11 +5,14 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.grapevine.chaincode.conversation.PrivateAccess.Use;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.BoundedParser;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataEntry;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWrite;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
@@ -35,13 +38,19 @@ final class StateRequests implements AutoCloseable {
     private final ByteString namespace;
     private final PrivateAccess collections;
     private final StateQueries queries;
+    private final ReadTurns turns;
 
-    StateRequests(Invocation invocation) {
+    /** @param ending whether the transaction is about to be ended from outside */
+    StateRequests(Invocation invocation, BooleanSupplier ending) {
+        this.turns = invocation.simulator().moment().turns();
         this.invocation = invocation;
         this.simulator = invocation.simulator();
         this.namespace = ByteString.copyFromUtf8(invocation.chaincode());
         this.collections = new PrivateAccess(invocation);
-        this.queries = new StateQueries(invocation, collections);
+        this.queries = new StateQueries(
+                invocation,
+                collections,
+                () -> ending.getAsBoolean() || invocation.cancelled().getAsBoolean());
     }
 
     /** The error for a request that cannot be answered. */
@@ -71,10 +80,10 @@ final class StateRequests implements AutoCloseable {
      */
     ByteString answer(ChaincodeMessage.Type type, ByteString payload) {
         return switch (type) {
-            case GET_STATE -> get(parse(payload, GetState.getDefaultInstance()));
-            case GET_STATE_MULTIPLE -> get(parse(payload, GetStateMultiple.getDefaultInstance()));
+            case GET_STATE -> read(() -> get(parse(payload, GetState.getDefaultInstance())));
+            case GET_STATE_MULTIPLE -> read(() -> get(parse(payload, GetStateMultiple.getDefaultInstance())));
             case GET_PRIVATE_DATA_HASH -> hash(parse(payload, GetState.getDefaultInstance()));
-            case GET_STATE_METADATA -> metadata(parse(payload, GetStateMetadata.getDefaultInstance()));
+            case GET_STATE_METADATA -> read(() -> metadata(parse(payload, GetStateMetadata.getDefaultInstance())));
             case PUT_STATE -> {
                 PutState put = parse(payload, PutState.getDefaultInstance());
                 yield put(put.getCollection(), put.getKeyBytes(), put.getValue());
@@ -94,6 +103,11 @@ final class StateRequests implements AutoCloseable {
             case WRITE_BATCH_STATE -> write(parse(payload, WriteBatchState.getDefaultInstance()));
             default -> queries.answer(type, payload);
         };
+    }
+
+    /** Runs a read that is repeated if it has to wait for memory. */
+    private ByteString read(Supplier<ByteString> request) {
+        return turns.run(() -> false, request);
     }
 
     private ByteString get(GetState request) {
@@ -206,5 +220,6 @@ final class StateRequests implements AutoCloseable {
     @Override
     public void close() {
         queries.close();
+        turns.release();
     }
 }

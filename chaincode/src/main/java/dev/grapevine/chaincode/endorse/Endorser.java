@@ -10,6 +10,7 @@ import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.Hex;
+import io.grpc.Context;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -27,17 +28,18 @@ public final class Endorser {
     }
 
     /**
-     * Has a proposal carried out.
+     * Has a proposal carried out. Its queries stop when the current gRPC context is cancelled.
      *
      * @return fails with a {@link ProposalException} if the call itself is to fail
      */
     public CompletableFuture<Answer> process(UnpackedProposal call, Purpose purpose) {
         Executor lane = ports.lanes().newLane();
+        Context client = Context.current();
         return CompletableFuture.completedFuture(call)
-                .thenComposeAsync(proposal -> begin(proposal, purpose, lane), lane);
+                .thenComposeAsync(proposal -> begin(proposal, purpose, lane, client), lane);
     }
 
-    private CompletableFuture<Answer> begin(UnpackedProposal call, Purpose purpose, Executor lane) {
+    private CompletableFuture<Answer> begin(UnpackedProposal call, Purpose purpose, Executor lane, Context client) {
         Optional<? extends EndorsingChannel> channel =
                 call.channel().isEmpty() ? Optional.empty() : ports.channels().find(call.channel());
         if (channel.isEmpty() && !call.channel().isEmpty()) {
@@ -53,7 +55,7 @@ public final class Endorser {
             if (channel.isPresent() && !call.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
                 requireRight(call);
             }
-            return simulate(call, purpose, channel.orElse(null), lane);
+            return simulate(call, purpose, channel.orElse(null), lane, client);
         } catch (IllegalStateException noState) {
             // Not an error of the call, after which a Go gateway would drop its connection to this peer.
             return refusal("this peer cannot endorse at the moment: " + noState.getMessage());
@@ -96,9 +98,9 @@ public final class Endorser {
     }
 
     private CompletableFuture<Answer> simulate(
-            UnpackedProposal call, Purpose purpose, @Nullable EndorsingChannel channel, Executor lane) {
+            UnpackedProposal call, Purpose purpose, @Nullable EndorsingChannel channel, Executor lane, Context client) {
         @Nullable Simulator simulator = channel == null ? null : new Simulator(channel.moment(), call.transactionId());
-        Execution execution = new Execution(call, ports, lane);
+        Execution execution = new Execution(call, ports, lane, client::isCancelled);
         return CompletableFuture.completedFuture(execution)
                 .thenCompose(begun -> execute(begun, call, purpose, channel, simulator))
                 .whenComplete((answer, failure) -> {

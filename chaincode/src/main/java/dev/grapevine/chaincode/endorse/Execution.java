@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.ChaincodeSpec;
@@ -42,12 +43,14 @@ final class Execution implements AutoCloseable {
     private final UnpackedProposal proposal;
     private final EndorserPorts ports;
     private final Executor lane;
+    private final BooleanSupplier cancelled;
     private final Map<ChaincodeStream, MemoryAccount> accounts = new HashMap<>();
     private final Set<Conversation> running = new HashSet<>();
     private @Nullable InvokableChaincode proposed;
     private boolean closed;
 
-    Execution(UnpackedProposal proposal, EndorserPorts ports, Executor lane) {
+    Execution(UnpackedProposal proposal, EndorserPorts ports, Executor lane, BooleanSupplier cancelled) {
+        this.cancelled = cancelled;
         this.proposal = proposal;
         this.ports = ports;
         this.lane = lane;
@@ -119,7 +122,15 @@ final class Execution implements AutoCloseable {
                     MemoryAccount memory = accounts.computeIfAbsent(stream, ChaincodeStream::newAccount);
                     return converse(
                             stream,
-                            new Invocation(proposal, name, input, channel.config(), simulator, ports.limits(), memory),
+                            new Invocation(
+                                    proposal,
+                                    name,
+                                    input,
+                                    channel.config(),
+                                    simulator,
+                                    ports.limits(),
+                                    memory,
+                                    cancelled),
                             channel);
                 });
     }

@@ -150,6 +150,11 @@ final class RegisterCall extends ServerCall.Listener<ChaincodeMessage> implement
     }
 
     @Override
+    public boolean offerLarge(ChaincodeMessage message) {
+        return outbox.offerLarge(message);
+    }
+
+    @Override
     public void send(ChaincodeMessage message) {
         if (!outbox.offer(message)) {
             end("the chaincode does not read what it is sent");

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.chaincode.OfflineEndorser;
 import dev.grapevine.chaincode.endorse.Answer;
+import dev.grapevine.ledger.state.Space;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -134,5 +135,25 @@ class ConversationTest {
 
         assertRefused(ChaincodeMessage.Type.GET_STATE);
         assertThat(answer.join().endorsed()).isFalse();
+    }
+
+    @Test
+    void aLargeResponseWithoutRoomFailsOnlyItsTransaction() {
+        OfflineEndorser busy = new OfflineEndorser(64 << 20);
+        ChaincodeStream stream = busy.deploy("shop", "escc");
+        busy.put(Space.ofPublic("shop"), ByteString.copyFromUtf8("large"), ByteString.copyFrom(new byte[100_000]));
+        busy.hasRoomForLargeMessages = false;
+        CompletableFuture<Answer> refused = busy.propose(OfflineEndorser.proposal("shop"));
+
+        stream.receive(OfflineEndorser.message(
+                "shop",
+                ChaincodeMessage.Type.GET_STATE,
+                GetState.newBuilder().setKey("large").build()));
+        busy.work();
+
+        assertThat(refused.join().response().getMessage()).contains("memory quota");
+        assertThat(busy.said).last().extracting(ChaincodeMessage::getType).isEqualTo(ChaincodeMessage.Type.ERROR);
+        assertThat(stream.isOpen()).isTrue();
+        assertThat(busy.memory.total()).isZero();
     }
 }

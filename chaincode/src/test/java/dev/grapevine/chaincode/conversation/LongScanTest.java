@@ -19,6 +19,7 @@ import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import io.grpc.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ class LongScanTest implements DocumentState, Documents {
     private static final StateEntry ENTRY = new StateEntry(json("{'v':1}"), ByteString.EMPTY, Height.ofBlock(1));
 
     private final OfflineEndorser peer = new OfflineEndorser(64 << 20);
+    private Runnable interruption = () -> peer.deadlines.get(0).run();
     private long read;
 
     @Test
@@ -56,6 +58,28 @@ class LongScanTest implements DocumentState, Documents {
     }
 
     @Test
+    void aScanEndsWhenItsClientCancels() throws Exception {
+        ChaincodeStream shop = peer.deploy("shop", "escc");
+        peer.documents = Optional.of(this);
+        Context.CancellableContext call = Context.ROOT.withCancellation();
+        interruption = call::close;
+        CompletableFuture<Answer> answer = call.call(() -> peer.propose(proposal("shop")));
+
+        shop.receive(message(
+                "shop",
+                ChaincodeMessage.Type.GET_QUERY_RESULT,
+                GetQueryResult.newBuilder()
+                        .setQueryBytes(json("{'selector':{'v':2}}"))
+                        .build()));
+        peer.work();
+
+        assertThat(answer.join().response().getMessage()).endsWith("its caller no longer waits for it");
+        assertThat(peer.said).last().extracting(ChaincodeMessage::getType).isEqualTo(ChaincodeMessage.Type.ERROR);
+        assertThat(peer.openMoments).isZero();
+        assertThat(peer.memory.total()).isZero();
+    }
+
+    @Test
     void aLargeQueryIsChargedToItsChaincodeBeforeItIsParsed() {
         OfflineEndorser small = new OfflineEndorser(16 << 20);
         ChaincodeStream shop = small.deploy("shop", "escc");
@@ -73,12 +97,12 @@ class LongScanTest implements DocumentState, Documents {
         assertThat(read).isZero();
     }
 
-    /** The transaction times out in the middle of the scan. */
+    /** The transaction is interrupted in the middle of the scan. */
     @Override
     public KeyCursor all() {
         return EntryCursor.of(Stream.generate(() -> {
                     if (++read == 1_000) {
-                        peer.deadlines.get(0).run();
+                        interruption.run();
                     }
                     assertThat(read).isLessThan(10_000_000);
                     return new KeyedEntry(json("key"), ENTRY);

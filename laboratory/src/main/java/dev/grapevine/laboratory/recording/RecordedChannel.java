@@ -17,6 +17,7 @@ import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.pvtstore.ReplayedPrivateData;
 import dev.grapevine.ledger.simulator.DocumentState;
 import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
@@ -136,6 +137,11 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
 
         Moment(LedgerMoment stored) {
             this.stored = stored;
+        }
+
+        @Override
+        public ReadTurns turns() {
+            return stored.turns();
         }
 
         @Override

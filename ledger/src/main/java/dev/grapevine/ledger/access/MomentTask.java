@@ -4,10 +4,12 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A read of one moment of the ledger that may take long or wait for private data. It runs in short turns on a shared pool, and stops once its
  * future is done, as after a timeout or a cancellation.
  */
-final class MomentTask<T> {
+public final class MomentTask<T> {
     private static final Duration TURN = Duration.ofMillis(10);
 
     /** The work, which is called again for every turn. */
@@ -23,6 +25,11 @@ final class MomentTask<T> {
         /** Returns null if the time is up first. */
         @Nullable
         T resume(LedgerMoment moment, BooleanSupplier timeIsUp);
+
+        /** The memory that the work holds between turns. */
+        default long heldBytes() {
+            return 0;
+        }
 
         /** Releases what the work holds between turns. */
         default void close() {
@@ -34,6 +41,7 @@ final class MomentTask<T> {
     private final Executor readers;
     private final Work<T> work;
     private final CompletableFuture<T> result = new CompletableFuture<>();
+    private final PageAccount account = new PageAccount();
     private @Nullable LedgerMoment moment;
 
     private MomentTask(Supplier<LedgerMoment> moments, Executor readers, Work<T> work) {
@@ -46,6 +54,12 @@ final class MomentTask<T> {
         MomentTask<T> task = new MomentTask<>(moments, readers, work);
         task.schedule();
         return task.result;
+    }
+
+    /** Runs a short read, which is repeated from its start whenever it has had to wait for memory. */
+    public static <T> CompletableFuture<T> read(
+            Supplier<LedgerMoment> moments, Executor readers, Function<LedgerMoment, T> read) {
+        return start(moments, readers, (moment, timeIsUp) -> read.apply(moment));
     }
 
     private void schedule() {
@@ -63,20 +77,33 @@ final class MomentTask<T> {
         }
         long end = System.nanoTime() + TURN.toNanos();
         try {
-            moment = moment == null ? moments.get() : moment;
-            T answer = work.resume(moment, () -> System.nanoTime() - end > 0);
-            if (answer == null) {
-                schedule();
+            LedgerMoment open = moment == null ? moments.get() : moment;
+            moment = open;
+            Optional<T> answer = open.turns()
+                    .run(
+                            result::isDone,
+                            () -> Optional.ofNullable(work.resume(open, () -> System.nanoTime() - end > 0)));
+            if (answer.isEmpty()) {
+                resumeAfter(CompletableFuture.completedFuture(true));
             } else {
                 release();
-                result.complete(answer);
+                result.complete(answer.get());
             }
         } catch (RetryLaterException e) {
-            CompletableFuture<?> unused = e.ready().whenComplete((ready, failure) -> schedule());
+            resumeAfter(e.ready());
         } catch (EndorsementException e) {
             fail(new IllegalStateException(e.getMessage(), e));
         } catch (RuntimeException e) {
             fail(e);
+        }
+    }
+
+    private void resumeAfter(CompletableFuture<?> ready) {
+        try {
+            account.hold(work.heldBytes());
+            CompletableFuture<?> unused = ready.whenComplete((done, failure) -> schedule());
+        } catch (IllegalStateException tooMuch) {
+            fail(tooMuch);
         }
     }
 
@@ -87,6 +114,7 @@ final class MomentTask<T> {
 
     private void release() {
         work.close();
+        account.close();
         if (moment != null) {
             moment.close();
             moment = null;

@@ -55,6 +55,10 @@ final class PageRead<T> implements MomentTask.Work<QueryPage<T>> {
                 ByteString value = open.value();
                 bytes += open.key().size() + value.size();
                 results.add(result.of(open.key().toStringUtf8(), value, open.version()));
+                open.release();
+                if (timeIsUp.getAsBoolean()) {
+                    return null;
+                }
             }
             return new QueryPage<>(List.copyOf(results), open.position(), open.execution());
         } catch (QueryException e) {
@@ -73,6 +77,11 @@ final class PageRead<T> implements MomentTask.Work<QueryPage<T>> {
                 .in(space);
         return new QueryCursor(Query.parse(ByteString.copyFromUtf8(text), bookmark), documents, pageSize, pageSize)
                 .withoutLoss();
+    }
+
+    @Override
+    public long heldBytes() {
+        return bytes + (cursor == null ? 0 : cursor.heldBytes());
     }
 
     @Override

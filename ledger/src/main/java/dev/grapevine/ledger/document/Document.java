@@ -42,7 +42,8 @@ public final class Document {
         this.hasAttachment = object == null || reader.hasOverflow();
     }
 
-    private static boolean beginsAsObject(ByteString value) {
+    /** Whether a value is parsed at all. */
+    public static boolean beginsAsObject(ByteString value) {
         int start = 0;
         while (start < value.size() && Outline.isSpace(value.byteAt(start))) {
             start++;

@@ -5,6 +5,7 @@ import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.query.IndexCatalog.Declaration;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.ledger.query.Span;
+import dev.grapevine.ledger.rocks.SizedRows;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.statedb.StateWrite;
@@ -123,7 +124,7 @@ final class IndexBuilder {
         }
         long[] room = {SLICE_BYTES};
         try (ReadOptions now = new ReadOptions()) {
-            return rest.read(write.open(), now.setFillCache(false), (position, row) -> {
+            return rest.read(write.open(), now.setFillCache(false), new SizedRows(size -> {}), (position, row) -> {
                         StateWrite.Value value = values.decode(position, row);
                         if (value != null) {
                             MaintainedIndexes.update(write, List.of(index), null, value);

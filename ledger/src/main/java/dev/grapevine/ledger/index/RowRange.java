@@ -3,6 +3,7 @@ package dev.grapevine.ledger.index;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.query.Span;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.SizedRows;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import java.util.Arrays;
@@ -21,7 +22,8 @@ record RowRange(Table table, ByteString prefix, Span span) {
     }
 
     /** Visits rows; returns the position of the last one if the visitor has stopped there, and empty at the end of the range. */
-    Optional<ByteString> read(RocksTables open, ReadOptions moment, Visitor visitor) throws RocksDBException {
+    Optional<ByteString> read(RocksTables open, ReadOptions moment, SizedRows reader, Visitor visitor)
+            throws RocksDBException {
         byte[] from = prefix.concat(span.from()).toByteArray();
         byte[] to = span.to().isEmpty()
                 ? TableRows.successor(prefix.toByteArray())
@@ -41,7 +43,7 @@ record RowRange(Table table, ByteString prefix, Span span) {
             for (first.run(); rows.isValid(); next.run()) {
                 byte[] key = rows.key();
                 ByteString position = ByteString.copyFrom(key, prefix.size(), key.length - prefix.size());
-                if (!visitor.visit(position, rows.value())) {
+                if (!visitor.visit(position, reader.value(rows))) {
                     return Optional.of(position);
                 }
             }

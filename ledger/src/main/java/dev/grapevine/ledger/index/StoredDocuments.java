@@ -6,6 +6,7 @@ import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.ledger.query.QueryExecution;
 import dev.grapevine.ledger.query.Span;
+import dev.grapevine.ledger.rocks.SizedRows;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.state.EntryCursor;
 import dev.grapevine.ledger.state.KeyCursor;
@@ -62,7 +63,7 @@ final class StoredDocuments implements Documents {
         return Optional.of(new RowCursor(
                 snapshot,
                 new RowRange(index.table(), index.id(), span),
-                (open, moment, entry, row) -> values.visible(open, moment, StoredIndex.key(entry, row)),
+                (open, moment, reader, entry, row) -> values.visible(open, moment, reader, StoredIndex.key(entry, row)),
                 lateEntries(definition)));
     }
 
@@ -84,15 +85,30 @@ final class StoredDocuments implements Documents {
     }
 
     private KeyCursor rows(Span span) {
-        return new RowCursor(snapshot, new RowRange(values.table(), values.prefix(), span), values::visible, late);
+        return new RowCursor(
+                snapshot,
+                new RowRange(values.table(), values.prefix(), span),
+                (open, moment, reader, position, row) -> values.visible(open, moment, position, row),
+                late);
     }
 
     @Override
     public @Nullable StateEntry get(ByteString key) {
         return Optional.ofNullable(late.get(values.position(key)))
-                .or(() -> snapshot.read((open, moment) -> Optional.ofNullable(values.visible(open, moment, key))))
+                .or(() -> snapshot.read((open, moment) ->
+                        Optional.ofNullable(values.visible(open, moment, new SizedRows(snapshot.turns()::admit), key))))
                 .map(KeyedEntry::entry)
                 .orElse(null);
+    }
+
+    @Override
+    public void admit(ByteString value) {
+        snapshot.turns().admitDocument(value);
+    }
+
+    @Override
+    public void requireWanted() {
+        snapshot.turns().requireWanted();
     }
 
     @Override
@@ -111,6 +127,7 @@ final class StoredDocuments implements Documents {
                     return null;
                 }
                 KeyedEntry next = new KeyedEntry(keys.key(), keys.entry());
+                keys.release();
                 requireNotPurged(next);
                 return next;
             }

@@ -34,9 +34,10 @@ record StoredIndex(ByteString id, Space space, IndexDefinition definition) {
         return space.isPublic() ? Table.INDEXES : Table.PRIVATE_INDEXES;
     }
 
-    /** The document's key in a row of this index. */
+    /** The document's key in a row of this index. It is copied, because a read set would otherwise keep the whole entry. */
     static ByteString key(ByteString entry, byte[] row) {
-        return entry.substring(entry.size() - Ints.fromByteArray(row));
+        return ByteString.copyFrom(
+                entry.substring(entry.size() - Ints.fromByteArray(row)).asReadOnlyByteBuffer());
     }
 
     /** Replaces the old entry of a key, if it had one. The document is null if the key is deleted. */

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.index;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.pvtstore.PrivateRows;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.SizedRows;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.KeyedEntry;
@@ -52,9 +53,9 @@ record ValueRows(Space space) {
 
     /** The entry that a query sees for a key; null if it sees none. */
     @Nullable
-    KeyedEntry visible(RocksTables open, ReadOptions moment, ByteString key) throws RocksDBException {
+    KeyedEntry visible(RocksTables open, ReadOptions moment, SizedRows reader, ByteString key) throws RocksDBException {
         ByteString position = position(key);
-        byte[] row = open.db().get(open.of(table()), moment, StateKeys.entry(space, position));
+        byte[] row = reader.get(open, moment, table(), StateKeys.entry(space, position));
         return row == null ? null : visible(open, moment, position, row);
     }
 

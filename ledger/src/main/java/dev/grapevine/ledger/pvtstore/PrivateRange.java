@@ -68,10 +68,12 @@ final class PrivateRange extends EntryCursor {
     protected @Nullable KeyedEntry fetch() {
         for (ByteString key = nextKey(); key != null; key = nextKey()) {
             KeyedEntry arrived = late.get(key);
+            // The read can be refused for now, so the key stays until it has succeeded.
+            Optional<StateEntry> stored = arrived == null ? values.stored(collection, key) : Optional.empty();
+            remove(key);
             if (arrived != null) {
                 return new KeyedEntry(key, values.unlessPurged(collection, Sha256.of(key), arrived.entry()));
             }
-            Optional<StateEntry> stored = values.stored(collection, key);
             if (stored.isPresent()) {
                 return new KeyedEntry(key, stored.get());
             }
@@ -83,7 +85,7 @@ final class PrivateRange extends EntryCursor {
         if (keys.isEmpty() && rest != null) {
             pass(rest);
         }
-        return keys.isEmpty() ? null : remove(keys.first());
+        return keys.isEmpty() ? null : keys.first();
     }
 
     private void pass(ByteString start) {

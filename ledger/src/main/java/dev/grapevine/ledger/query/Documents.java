@@ -23,6 +23,16 @@ public interface Documents {
     @Nullable
     StateEntry get(ByteString key);
 
+    /** Is asked before a value is parsed; throws an {@link IllegalStateException} if it is too large for that. */
+    default void admit(ByteString value) {
+        // Values that are in memory already need no room.
+    }
+
+    /** Is asked during the work on one document; throws an {@link IllegalStateException} once nobody waits for the query. */
+    default void requireWanted() {
+        // The query can still be left between two documents.
+    }
+
     /** Is asked before a result is served; throws an {@link IllegalStateException} if its key has been purged since the moment. */
     default void requireNotPurged(KeyedEntry result) {
         // Public keys are never purged.

@@ -49,6 +49,14 @@ final class Effort {
         return new Effort(THREADS::getCurrentThreadCpuTime);
     }
 
+    /** As {@link #timed()}, and lets the documents stop the work whenever the clock is read. */
+    static Effort timed(Documents documents) {
+        return new Effort(() -> {
+            documents.requireWanted();
+            return THREADS.getCurrentThreadCpuTime();
+        });
+    }
+
     /** The effort for the filter of an index, which runs inside a commit. */
     static Effort untimed() {
         return new Effort(() -> 0, STEPS_BETWEEN_CHECKS);

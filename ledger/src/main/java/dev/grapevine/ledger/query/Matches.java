@@ -8,11 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The documents that match a selector, in the order of an index. They are searched in small steps, so that a long search can pause. */
 abstract class Matches implements AutoCloseable {
+    private final Documents source;
     private final Selector selector;
     private final IndexDefinition index;
     private long documentsRead;
 
-    Matches(Selector selector, IndexDefinition index) {
+    Matches(Documents source, Selector selector, IndexDefinition index) {
+        this.source = source;
         this.selector = selector;
         this.index = index;
     }
@@ -45,8 +47,10 @@ abstract class Matches implements AutoCloseable {
     /** The document at a cursor if it matches; null otherwise. */
     final @Nullable Match test(KeyCursor at) {
         documentsRead++;
+        source.admit(at.value());
         Match candidate = new Match(at.key(), at.entry());
-        Effort effort = Effort.timed();
+        at.release();
+        Effort effort = Effort.timed(source);
         return index.passes(candidate.document(), effort)
                         && selector.matches(candidate.document().fields(), effort)
                 ? candidate
@@ -58,8 +62,8 @@ abstract class Matches implements AutoCloseable {
     }
 
     /** The matches among documents that come in the right order already. */
-    static Matches among(KeyCursor documents, Selector selector, IndexDefinition index) {
-        return new Matches(selector, index) {
+    static Matches among(KeyCursor documents, Documents source, Selector selector, IndexDefinition index) {
+        return new Matches(source, selector, index) {
             private boolean exhausted;
 
             @Override

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The results of a query. They are searched only as they are taken. A Go peer fetches them from CouchDB in batches, which shows in two ways that
  * this cursor reproduces: {@code skip} applies to every batch, and the bookmark stands at the end of the last batch.
  *
- * <p>One thread at a time. Close it. Every method that searches can throw a {@link QueryException}.
+ * <p>One thread at a time. Close it. Every method that searches can throw a {@link QueryException}. If the documents
+ * ask for a read to be repeated later, the cursor keeps its position.
  */
 public final class QueryCursor implements AutoCloseable {
     private final Query query;
@@ -43,8 +44,8 @@ public final class QueryCursor implements AutoCloseable {
     private long results;
     private @Nullable Match upcoming;
     private @Nullable Match current;
-    /** The last match that was taken or skipped. */
-    private @Nullable Match last;
+    /** The key of the last match that was taken or skipped. Its document may be large, and is read again for the bookmark. */
+    private @Nullable ByteString last;
 
     private boolean closed;
 
@@ -74,7 +75,7 @@ public final class QueryCursor implements AutoCloseable {
             throw QueryException.badRequest("bad_request", "partition specified on non-partitioned db");
         }
         Optional<KeyCursor> ordered = documents.walk(index, span);
-        matches = ordered.map(walk -> Matches.among(walk, query.selector, index))
+        matches = ordered.map(walk -> Matches.among(walk, documents, query.selector, index))
                 .orElseGet(() -> new SortedScan(documents, index, span, query.selector));
         access = ordered.isEmpty() ? Access.SORTED_SCAN : accessOf(index, span);
     }
@@ -101,11 +102,13 @@ public final class QueryCursor implements AutoCloseable {
     }
 
     /**
-     * Searches for the next result until {@code timeIsUp}, which is asked after every document.
+     * Searches for the next result until {@code timeIsUp}, which is asked after every document that is no result. The cursor holds no
+     * document when it pauses.
      *
      * @return whether {@link #next} can now answer without a search
      */
     public boolean search(BooleanSupplier timeIsUp) {
+        release();
         while (upcoming == null && matches != null && !matches.isExhausted() && results < pageSize) {
             if (results == endOfBatch) {
                 beginBatch();
@@ -114,7 +117,7 @@ public final class QueryCursor implements AutoCloseable {
             if (match != null) {
                 accept(match);
             }
-            if (timeIsUp.getAsBoolean()) {
+            if (upcoming == null && timeIsUp.getAsBoolean()) {
                 return false;
             }
         }
@@ -129,7 +132,7 @@ public final class QueryCursor implements AutoCloseable {
                 return;
             }
         }
-        last = match;
+        last = match.key();
         if (toSkip > 0) {
             toSkip--;
         } else {
@@ -166,6 +169,11 @@ public final class QueryCursor implements AutoCloseable {
                 : query.projection.of(document, current.entry().value().size());
     }
 
+    /** Drops the document of the current result, whose key, version and value cannot be read afterwards. */
+    public void release() {
+        current = null;
+    }
+
     /**
      * Passes over the rest of the current batch until {@code timeIsUp}. There is a rest only if the caller stops before the page is full.
      *
@@ -178,6 +186,10 @@ public final class QueryCursor implements AutoCloseable {
             }
             if (!next()) {
                 break;
+            }
+            release();
+            if (results < endOfBatch && timeIsUp.getAsBoolean()) {
+                return false;
             }
         }
         return true;
@@ -197,9 +209,13 @@ public final class QueryCursor implements AutoCloseable {
         if (last == null) {
             return query.bookmark.isEmpty() ? Bookmark.NONE : query.bookmark;
         }
-        String id = last.key().toStringUtf8();
-        Json key = index.isPrimary() ? new Json.Text(id) : Objects.requireNonNull(index.values(last.document()));
-        return new Bookmark(key, id).encode();
+        String id = last.toStringUtf8();
+        if (index.isPrimary()) {
+            return new Bookmark(new Json.Text(id), id).encode();
+        }
+        Document document =
+                new Document(last, Objects.requireNonNull(documents.get(last)).value());
+        return new Bookmark(Objects.requireNonNull(index.values(document)), id).encode();
     }
 
     /** The memory that the search holds apart from the results. */
@@ -222,6 +238,8 @@ public final class QueryCursor implements AutoCloseable {
     public void close() {
         if (!closed) {
             closed = true;
+            upcoming = null;
+            release();
             if (matches != null) {
                 matches.close();
             }

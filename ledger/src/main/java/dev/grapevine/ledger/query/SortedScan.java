@@ -3,6 +3,7 @@ package dev.grapevine.ledger.query;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyOrder;
+import dev.grapevine.ledger.state.StateEntry;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -30,7 +31,7 @@ final class SortedScan extends Matches {
     private @Nullable ByteString firstLeftOut;
 
     SortedScan(Documents documents, IndexDefinition index, Span span, Selector selector) {
-        super(selector, index);
+        super(documents, selector, index);
         this.documents = documents;
         this.index = index;
         this.span = span;
@@ -51,8 +52,10 @@ final class SortedScan extends Matches {
             return null;
         }
         if (!found.isEmpty()) {
-            ByteString key = remove(found.firstEntry());
-            return new Match(key, Objects.requireNonNull(documents.get(key)));
+            // The read can be refused for now, so the key stays until it has succeeded.
+            StateEntry entry =
+                    Objects.requireNonNull(documents.get(found.firstEntry().getValue()));
+            return new Match(remove(found.firstEntry()), entry);
         }
         if (firstLeftOut != null) {
             span = span.startingAt(firstLeftOut);

@@ -1,7 +1,9 @@
 package dev.grapevine.ledger.simulator;
 
+import com.google.common.collect.Iterators;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
@@ -28,6 +30,11 @@ public interface LedgerMoment extends WorldState, AutoCloseable {
         return Optional.empty();
     }
 
+    /** Limits the memory and the time of the reads that run in its turns. */
+    default ReadTurns turns() {
+        return new ReadTurns();
+    }
+
     /**
      * The entry of a private key with its plain value; null if this peer has none. It may be older than the hash in the state.
      *
@@ -46,6 +53,12 @@ public interface LedgerMoment extends WorldState, AutoCloseable {
 
     /** The changes to a public key, the newest first. */
     Iterator<KeyModification> history(ByteString chaincode, ByteString key);
+
+    /** The changes to a public key from a position back, which is included. */
+    default Iterator<KeyModification> history(ByteString chaincode, ByteString key, Height newest) {
+        return Iterators.filter(
+                history(chaincode, key), change -> change.version().compareTo(newest) <= 0);
+    }
 
     @Override
     void close();

@@ -28,6 +28,8 @@ public final class RangeScan implements AutoCloseable {
     private final List<KeyAccess.Read> reads = new ArrayList<>();
     private boolean exhausted;
     private boolean closed;
+    /** The keys that the search for the bookmark has passed, which continues after a {@link RetryLaterException}. */
+    private long passed;
 
     RangeScan(KeyCursor keys, ByteString start, ByteString end, @Nullable DocumentState couchDb) {
         this.couchDb = couchDb;
@@ -54,6 +56,16 @@ public final class RangeScan implements AutoCloseable {
         return keys.entry().value();
     }
 
+    /** As {@link KeyCursor#release}. */
+    public void release() {
+        keys.release();
+    }
+
+    /** As {@link KeyCursor#heldBytes}. */
+    public long heldBytes() {
+        return keys.heldBytes();
+    }
+
     /**
      * The key where a next page would begin. If there is none, LevelDB gives nothing and CouchDB the end of the range, escaped as in JSON. Nothing
      * more can be taken afterwards, and no further result is recorded.
@@ -69,7 +81,7 @@ public final class RangeScan implements AutoCloseable {
         long batch = couchDb.batchSize();
         long fetched = Math.min((reads.size() + batch - 1) / batch * batch, pageSize > 0 ? pageSize : Long.MAX_VALUE);
         boolean more = !exhausted;
-        for (long position = reads.size(); more && position <= fetched; position++) {
+        for (; more && reads.size() + passed <= fetched; passed++) {
             more = keys.next();
         }
         return more ? keys.key() : ByteString.copyFromUtf8(JsonWriter.escape(end.toStringUtf8()));

@@ -60,6 +60,11 @@ public final class RichQuery implements AutoCloseable {
         return value;
     }
 
+    public void release() {
+        value = ByteString.EMPTY;
+        cursor.release();
+    }
+
     public boolean finishBatch(BooleanSupplier timeIsUp) {
         return refusing(() -> cursor.finishBatch(timeIsUp));
     }

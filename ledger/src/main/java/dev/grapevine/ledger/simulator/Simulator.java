@@ -74,12 +74,20 @@ public final class Simulator implements AutoCloseable {
     }
 
     private ByteString readByKey(Space space, ByteString key, StateEntry entry) {
-        return couchDb == null ? entry.value() : couchDb.readByKey(space, key, entry);
+        if (couchDb == null) {
+            return entry.value();
+        }
+        moment.turns().admitDocument(entry.value());
+        return couchDb.readByKey(space, key, entry);
     }
 
     /** The form in which a range returns a value. */
     public ByteString rangeValue(ByteString stored) {
-        return couchDb == null ? stored : Document.normalForm(stored);
+        if (couchDb == null) {
+            return stored;
+        }
+        moment.turns().admitDocument(stored);
+        return Document.normalForm(stored);
     }
 
     /** The value of a public key; empty if there is none. */

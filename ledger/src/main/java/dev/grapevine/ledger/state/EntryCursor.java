@@ -24,6 +24,7 @@ public abstract class EntryCursor implements KeyCursor {
 
     @Override
     public final boolean next() {
+        current = null;
         current = fetch();
         return current != null;
     }
@@ -41,6 +42,11 @@ public abstract class EntryCursor implements KeyCursor {
     @Override
     public final Height version() {
         return entry().version();
+    }
+
+    @Override
+    public final void release() {
+        current = null;
     }
 
     @Override

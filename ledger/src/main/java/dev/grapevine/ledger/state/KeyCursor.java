@@ -36,7 +36,12 @@ public interface KeyCursor extends AutoCloseable {
         return taken;
     }
 
-    /** The memory that the cursor holds between two calls, beyond the next hundred entries. */
+    /** Drops the current entry, which may be large. It cannot be read afterwards. */
+    default void release() {
+        // Most cursors keep no copy.
+    }
+
+    /** The memory that the cursor holds for later entries. */
     default long heldBytes() {
         return 0;
     }

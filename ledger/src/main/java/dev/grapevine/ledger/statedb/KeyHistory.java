@@ -9,14 +9,16 @@ import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -39,7 +41,7 @@ final class KeyHistory implements Iterator<KeyModification> {
     private final StateSnapshot snapshot;
     private final Space space;
     private final ByteString key;
-    private Iterator<KeyModification> chunk = Collections.emptyIterator();
+    private final Deque<KeyModification> chunk = new ArrayDeque<>();
 
     /** The row at which the next chunk begins; null after the oldest change. */
     private byte @Nullable [] rest;
@@ -104,6 +106,7 @@ final class KeyHistory implements Iterator<KeyModification> {
     /** Looks a change up in its transaction. */
     private KeyModification find(Height place) {
         ByteString entry = transactions(place.block()).get((int) place.transaction());
+        snapshot.turns().admit(entry.size());
         KeyAccess.Write write = TransactionParser.changes(entry).stream()
                 .flatMap(changes -> changes.namespaces().stream())
                 .filter(namespace -> namespace.publicKeys().space().equals(space))
@@ -142,6 +145,11 @@ final class KeyHistory implements Iterator<KeyModification> {
      * @param maxBytes no change is added once the values have this size
      */
     List<KeyModification> take(int limit, long maxBytes) {
+        return take(limit, maxBytes, false);
+    }
+
+    /** @param readsAhead whether the changes are kept for later, so that only the first one may be large */
+    private List<KeyModification> take(int limit, long maxBytes, boolean readsAhead) {
         byte[] from = rest;
         if (from == null) {
             return List.of();
@@ -154,6 +162,11 @@ final class KeyHistory implements Iterator<KeyModification> {
                         isAt(rows, from) && changes.size() < limit && bytes < maxBytes;
                         rows.prev()) {
                     Height place = StateKeys.place(rows.key());
+                    int size = rows.value(new byte[1]);
+                    if (readsAhead && !changes.isEmpty() && (size == 0 || size > ReadTurns.SMALL_VALUE)) {
+                        break;
+                    }
+                    snapshot.turns().admit(size);
                     byte[] row = rows.value();
                     KeyModification change = row.length == 0 ? find(place) : parse(place, row);
                     bytes += change.value().size();
@@ -172,10 +185,10 @@ final class KeyHistory implements Iterator<KeyModification> {
 
     @Override
     public boolean hasNext() {
-        if (!chunk.hasNext()) {
-            chunk = take(StateSnapshot.CHUNK, StateSnapshot.CHUNK_BYTES).iterator();
+        if (chunk.isEmpty()) {
+            chunk.addAll(take(StateSnapshot.CHUNK, StateSnapshot.CHUNK_BYTES, true));
         }
-        return chunk.hasNext();
+        return !chunk.isEmpty();
     }
 
     @Override
@@ -183,6 +196,6 @@ final class KeyHistory implements Iterator<KeyModification> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        return chunk.next();
+        return chunk.remove();
     }
 }

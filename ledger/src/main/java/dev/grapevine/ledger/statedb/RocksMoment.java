@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.simulator.DocumentState;
 import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
@@ -35,6 +36,11 @@ final class RocksMoment implements LedgerMoment {
     @Override
     public Optional<DocumentState> documents() {
         return readers.documents();
+    }
+
+    @Override
+    public ReadTurns turns() {
+        return snapshot.turns();
     }
 
     @Override
@@ -76,6 +82,11 @@ final class RocksMoment implements LedgerMoment {
     @Override
     public Iterator<KeyModification> history(ByteString chaincode, ByteString key) {
         return new KeyHistory(store.chain(), snapshot, Space.ofPublic(chaincode), key);
+    }
+
+    @Override
+    public Iterator<KeyModification> history(ByteString chaincode, ByteString key, Height newest) {
+        return new KeyHistory(store.chain(), snapshot, Space.ofPublic(chaincode), key).from(newest);
     }
 
     @Override

@@ -13,6 +13,8 @@ import org.rocksdb.Slice;
 
 /** A pass over consecutive public keys of a chaincode. */
 final class StateCursor implements KeyCursor {
+    private static final byte[] NO_ROOM = new byte[1];
+
     private final ChannelDatabase.Hold hold;
     private final Slice end;
     private final ReadOptions options;
@@ -47,6 +49,11 @@ final class StateCursor implements KeyCursor {
     @Override
     public ByteString key() {
         return StateKeys.key(entries.key());
+    }
+
+    /** The size of the entry, which is not copied for this. */
+    int rowSize() {
+        return entries.value(NO_ROOM);
     }
 
     @Override

@@ -4,21 +4,17 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.SizedRows;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.ledger.state.EntryCursor;
+import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.ledger.state.KeyCursor;
-import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
-import java.util.Collections;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
@@ -32,12 +28,13 @@ public final class StateSnapshot implements AutoCloseable {
     static final int CHUNK = 100;
 
     /** A chunk ends early once its results have this size. */
-    static final int CHUNK_BYTES = 1 << 20;
+    static final int CHUNK_BYTES = ReadTurns.SMALL_VALUE;
 
     private final BlockStore chain;
     private final RocksTables tables;
     private final Snapshot snapshot;
     private final SnapshotHeights heights;
+    private final ReadTurns turns = new ReadTurns();
     private volatile long height = -1;
     private volatile boolean closed;
 
@@ -71,9 +68,13 @@ public final class StateSnapshot implements AutoCloseable {
         });
     }
 
+    public ReadTurns turns() {
+        return turns;
+    }
+
     /** The value of a row, if there is one. */
     public Optional<byte[]> get(Table table, byte[] key) {
-        return read((open, options) -> Optional.ofNullable(open.db().get(open.of(table), options, key)));
+        return read((open, options) -> Optional.ofNullable(new SizedRows(turns::admit).get(open, options, table, key)));
     }
 
     /** The entry of a public key or of a key's hash. */
@@ -95,34 +96,9 @@ public final class StateSnapshot implements AutoCloseable {
         return height;
     }
 
-    /** As {@link WorldState#scan}. The rows are read in chunks, so that no iterator stays open while a chaincode thinks. */
+    /** As {@link WorldState#scan}. */
     KeyCursor scan(ByteString namespace, ByteString start, ByteString end) {
-        return new EntryCursor() {
-            private Iterator<KeyedEntry> chunk = Collections.emptyIterator();
-            private @Nullable ByteString rest = start;
-
-            @Override
-            protected @Nullable KeyedEntry fetch() {
-                ByteString from = rest;
-                if (!chunk.hasNext() && from != null) {
-                    chunk = read((open, options) -> {
-                        try (StateCursor rows = new StateCursor(chain.hold(), options, namespace, from, end)) {
-                            List<KeyedEntry> found = rows.take(CHUNK, CHUNK_BYTES);
-                            rest = rows.next() ? rows.key() : null;
-                            return found.iterator();
-                        }
-                    });
-                }
-                return chunk.hasNext() ? chunk.next() : null;
-            }
-
-            @Override
-            public void close() {
-                super.close();
-                chunk = Collections.emptyIterator();
-                rest = null;
-            }
-        };
+        return new SnapshotScan(chain, this, namespace, start, end);
     }
 
     /** A snapshot ends with its database. */
@@ -134,5 +110,6 @@ public final class StateSnapshot implements AutoCloseable {
             }
         });
         closed = true;
+        turns.release();
     }
 }

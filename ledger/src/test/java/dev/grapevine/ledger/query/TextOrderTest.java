@@ -16,7 +16,7 @@ class TextOrderTest {
     /** Letters that differ at each level, contractions, expansions, marks, and characters without weight. */
     private static final List<String> PIECES = List.of(
             "a A á ª b l · æ ae ß ss и й \u0306 \u0301 \u0334 \u0f71 \u0f72 \u0f73 \u0f80 \u0fb2 \u0e40 \u0e01 中 가 \u1100 \u1161 あ ア ｱ \ufdfa \u0001 \ufffe \uffff 😀 𝐚 1 ¹ -"
-                    .split(" "));
+                    .split(" ", -1));
 
     private static String random(Random random) {
         StringBuilder text = new StringBuilder();

@@ -16,12 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The rich queries of the {@link StateChaincode}. */
 final class QueryPages {
     private static final int MAX_PAGE = 1000;
 
-    /** No memory account stands behind these queries, so they are smaller than those of a chaincode may be. */
+    /** A query is charged only once it is parsed, so it is smaller than that of a chaincode may be. */
     private static final int MAX_QUERY_BYTES = 64 << 10;
 
     /** As long as Fabric gives a chaincode by default. */
@@ -72,24 +73,31 @@ final class QueryPages {
 
     private static <T> CompletableFuture<ByteString> message(
             CompletableFuture<QueryPage<T>> read, Function<T, KeyState> state) {
-        return read.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        return ClientRead.answer(
+                        read.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
+                        page -> size(page.results().stream().map(state)),
+                        page -> message(page, state).toByteString())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        failure instanceof TimeoutException
+                        failure.getCause() instanceof TimeoutException
                                 ? new IllegalStateException("the query has not found a page within "
                                         + TIMEOUT.toSeconds() + " s; it needs an index")
-                                : failure))
-                .thenApply(page -> {
-                    QueryExecution execution = page.execution();
-                    return QueryResults.newBuilder()
-                            .addAllKeys(page.results().stream().map(state).toList())
-                            .setBookmark(page.bookmark())
-                            .setIndex(execution.index())
-                            .setAccess(execution.access().word())
-                            .setDocumentsRead(execution.documentsRead())
-                            .setBetterIndex(execution.betterIndex().orElse(""))
-                            .setUseIndexIgnored(execution.ignoresUseIndex())
-                            .build()
-                            .toByteString();
-                });
+                                : failure));
+    }
+
+    static long size(Stream<KeyState> keys) {
+        return keys.mapToLong(KeyState::getSerializedSize).sum();
+    }
+
+    private static <T> QueryResults message(QueryPage<T> page, Function<T, KeyState> state) {
+        QueryExecution execution = page.execution();
+        return QueryResults.newBuilder()
+                .addAllKeys(page.results().stream().map(state).toList())
+                .setBookmark(page.bookmark())
+                .setIndex(execution.index())
+                .setAccess(execution.access().word())
+                .setDocumentsRead(execution.documentsRead())
+                .setBetterIndex(execution.betterIndex().orElse(""))
+                .setUseIndexIgnored(execution.ignoresUseIndex())
+                .build();
     }
 }

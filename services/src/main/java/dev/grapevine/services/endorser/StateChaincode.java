@@ -5,12 +5,15 @@ import static dev.grapevine.services.endorser.SystemChaincode.success;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.form.ClaimedTime;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
@@ -24,8 +27,11 @@ import dev.grapevine.proto.state.KeyStates;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
+import io.grpc.Status;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -73,29 +79,38 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
         try {
             return function.startsWith("GetPrivateData")
                     ? queryPrivate(function, channel.get(), arguments, proposal.creator())
-                    : completedFuture(query(function, channel.get(), arguments));
+                    : query(function, channel.get(), arguments);
         } catch (IllegalStateException noState) {
             return completedFuture(error(String.valueOf(noState.getMessage())));
         }
     }
 
-    private static Response query(String function, ServedChannel channel, List<ByteString> arguments) {
+    private static CompletableFuture<Response> query(
+            String function, ServedChannel channel, List<ByteString> arguments) {
         return switch (function + "/" + (arguments.size() - 1)) {
             case "GetState/2" ->
-                success(channel.state()
-                        .get(Space.ofPublic(arguments.get(1)), arguments.get(2))
-                        .map(StateEntry::value)
-                        .orElse(ByteString.EMPTY));
+                respond(ClientRead.answer(
+                        channel.read(moment -> Optional.ofNullable(
+                                        moment.get(Space.ofPublic(arguments.get(1)), arguments.get(2)))
+                                .map(StateEntry::value)
+                                .orElse(ByteString.EMPTY)),
+                        ByteString::size,
+                        Function.identity()));
             case "GetStateByRange/3" ->
-                success(keys(channel.state()
-                                .range(arguments.get(1), arguments.get(2), arguments.get(3), LIMIT, MAX_BYTES))
-                        .toByteString());
+                message(channel, moment -> {
+                    try (KeyCursor keys = moment.scan(arguments.get(1), arguments.get(2), arguments.get(3))) {
+                        return keys(keys.take(LIMIT, MAX_BYTES));
+                    }
+                });
             case "GetHistoryForKey/2" ->
-                success(history(channel.state(), arguments.get(1), arguments.get(2), new Height(-1, -1))
-                        .toByteString());
-            case "GetHistoryForKey/3" -> olderHistory(channel.state(), arguments);
-            default -> error(FUNCTIONS);
+                message(channel, moment -> history(moment.history(arguments.get(1), arguments.get(2))));
+            case "GetHistoryForKey/3" -> olderHistory(channel, arguments);
+            default -> completedFuture(error(FUNCTIONS));
         };
+    }
+
+    private static CompletableFuture<Response> message(ServedChannel channel, Function<LedgerMoment, Message> read) {
+        return respond(ClientRead.answer(channel.read(read), Message::getSerializedSize, Message::toByteString));
     }
 
     /** No chaincode is there to decide who may read, so values go to members of the collection only, whatever {@code memberOnlyRead} says. */
@@ -153,26 +168,30 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
             Space collection,
             ByteString key,
             Function<Optional<KeyedEntry>, ByteString> payload) {
-        return respond(channel.readable()
-                .getPrivate(
-                        collection.namespace().toStringUtf8(),
-                        collection.collection().toStringUtf8(),
-                        key.toStringUtf8())
-                .thenApply(value -> payload.apply(value.map(found ->
+        return respond(ClientRead.answer(
+                channel.readable()
+                        .getPrivate(
+                                collection.namespace().toStringUtf8(),
+                                collection.collection().toStringUtf8(),
+                                key.toStringUtf8()),
+                value -> value.map(found -> found.value().size()).orElse(0),
+                value -> payload.apply(value.map(found ->
                         new KeyedEntry(key, new StateEntry(found.value(), ByteString.EMPTY, found.version()))))));
     }
 
     private static CompletableFuture<Response> range(
             ServedChannel channel, Space collection, ByteString start, ByteString end) {
-        return respond(channel.readable()
-                .rangePrivate(
-                        collection.namespace().toStringUtf8(),
-                        collection.collection().toStringUtf8(),
-                        start.toStringUtf8(),
-                        end.toStringUtf8(),
-                        LIMIT,
-                        MAX_BYTES)
-                .thenApply(keys -> KeyStates.newBuilder()
+        return respond(ClientRead.answer(
+                channel.readable()
+                        .rangePrivate(
+                                collection.namespace().toStringUtf8(),
+                                collection.collection().toStringUtf8(),
+                                start.toStringUtf8(),
+                                end.toStringUtf8(),
+                                LIMIT,
+                                MAX_BYTES),
+                keys -> QueryPages.size(keys.stream().map(QueryPages::state)),
+                keys -> KeyStates.newBuilder()
                         .addAllKeys(keys.stream().map(QueryPages::state).toList())
                         .build()
                         .toByteString()));
@@ -182,6 +201,10 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     private static CompletableFuture<Response> respond(CompletableFuture<ByteString> payload) {
         return payload.thenApply(bytes -> success(bytes)).exceptionallyCompose(failure -> {
             Throwable cause = failure.getCause();
+            // A cancellation is an IllegalStateException too, but has no message.
+            if (cause instanceof CancellationException) {
+                return CompletableFuture.failedFuture(Status.CANCELLED.asRuntimeException());
+            }
             return cause instanceof IllegalStateException || cause instanceof IllegalArgumentException
                     ? completedFuture(error(String.valueOf(cause.getMessage())))
                     : CompletableFuture.failedFuture(failure);
@@ -199,21 +222,25 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     }
 
     /** The changes before the position of the last change in the previous answer. */
-    private static Response olderHistory(ChannelState state, List<ByteString> arguments) {
+    private static CompletableFuture<Response> olderHistory(ServedChannel channel, List<ByteString> arguments) {
         Matcher position = POSITION.matcher(arguments.get(3).toStringUtf8());
         if (!position.matches()) {
-            return error("the position must have the form BLOCK:INDEX, with a block after the genesis block");
+            return completedFuture(
+                    error("the position must have the form BLOCK:INDEX, with a block after the genesis block"));
         }
         long block = Long.parseLong(position.group(1));
         long index = Long.parseLong(position.group(2));
         Height newest = index == 0 ? new Height(block - 1, -1) : new Height(block, index - 1);
-        return success(
-                history(state, arguments.get(1), arguments.get(2), newest).toByteString());
+        return message(channel, moment -> history(moment.history(arguments.get(1), arguments.get(2), newest)));
     }
 
-    private static KeyChanges history(ChannelState state, ByteString chaincode, ByteString key, Height newest) {
+    private static KeyChanges history(Iterator<KeyModification> history) {
         KeyChanges.Builder changes = KeyChanges.newBuilder();
-        state.history(chaincode, key, newest, LIMIT, MAX_BYTES).forEach(change -> changes.addChanges(change(change)));
+        for (long bytes = 0; changes.getChangesCount() < LIMIT && bytes < MAX_BYTES && history.hasNext(); ) {
+            KeyModification next = history.next();
+            bytes += next.value().size();
+            changes.addChanges(change(next));
+        }
         return changes.build();
     }
 

@@ -10,6 +10,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.endorser.EndorserService;
+import io.grpc.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -57,11 +58,24 @@ record LocalEndorser(EndorserService service, RemoteNode node, Duration patience
 
     /** Never fails; the answer says what went wrong. */
     CompletableFuture<EndorserAnswer> ask(UnpackedProposal proposal, Purpose purpose) {
-        return service.process(proposal, purpose)
-                .copy()
+        // The cancellation stops the proposal's queries.
+        Context.CancellableContext call = Context.current().withCancellation();
+        Context outside = call.attach();
+        CompletableFuture<ProposalResponse> answer;
+        try {
+            answer = service.process(proposal, purpose);
+        } finally {
+            call.detach(outside);
+        }
+        return answer.copy()
                 .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
-                .handle((response, failure) -> EndorserAnswer.of(
-                        node, failure instanceof TimeoutException ? late(proposal) : response, failure));
+                .handle((response, failure) -> {
+                    if (failure instanceof TimeoutException) {
+                        call.cancel(failure);
+                        return EndorserAnswer.of(node, late(proposal), failure);
+                    }
+                    return EndorserAnswer.of(node, response, failure);
+                });
     }
 
     private static ProposalResponse late(UnpackedProposal proposal) {
