@@ -59,7 +59,8 @@ public final class GoBlockFile {
         return stored;
     }
 
-    private void write(Block block) throws IOException {
+    /** Appends a block with the metadata that it has. */
+    public void write(Block block) throws IOException {
         last = block.getHeader();
         ByteString.Output record = ByteString.newOutput();
         CodedOutputStream fields = CodedOutputStream.newInstance(record);

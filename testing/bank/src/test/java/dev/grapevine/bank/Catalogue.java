@@ -1,5 +1,6 @@
 package dev.grapevine.bank;
 
+import dev.grapevine.bank.checks.AcknowledgedDataIsKept;
 import dev.grapevine.bank.checks.BackupsMatchChain;
 import dev.grapevine.bank.checks.BalancesFollowFromChain;
 import dev.grapevine.bank.checks.Book;
@@ -25,15 +26,21 @@ import dev.grapevine.bank.faults.FullDisk;
 import dev.grapevine.bank.faults.JoinFromSnapshot;
 import dev.grapevine.bank.faults.KilledLaunchedChaincode;
 import dev.grapevine.bank.faults.KilledPeer;
+import dev.grapevine.bank.faults.LaggingPeer;
+import dev.grapevine.bank.faults.RepeatedTakeover;
 import dev.grapevine.bank.faults.RestoreFromBackup;
+import dev.grapevine.bank.faults.Rollback;
 import dev.grapevine.bank.faults.SlowChaincode;
+import dev.grapevine.bank.faults.Takeover;
 import dev.grapevine.bank.faults.Timeouts;
+import dev.grapevine.bank.operations.AuditDeposits;
 import dev.grapevine.bank.operations.AwaitAnswers;
 import dev.grapevine.bank.operations.AwaitEvent;
 import dev.grapevine.bank.operations.CallBetweenChaincodes;
 import dev.grapevine.bank.operations.Discover;
 import dev.grapevine.bank.operations.HealthCheck;
 import dev.grapevine.bank.operations.HistoryQuery;
+import dev.grapevine.bank.operations.MakeDeposit;
 import dev.grapevine.bank.operations.Operation;
 import dev.grapevine.bank.operations.Prune;
 import dev.grapevine.bank.operations.Purge;
@@ -65,11 +72,13 @@ final class Catalogue {
                 new Weighted(3, new StateQuery()),
                 new Weighted(3, new HistoryQuery()),
                 new Weighted(2, new Purge()),
+                new Weighted(1, new MakeDeposit()),
                 new Weighted(2, new Resubmit()),
                 new Weighted(1, new TakeSnapshot()),
                 new Weighted(1, new TakeBackup()),
                 new Weighted(1, new Prune()),
                 new Weighted(1, new Discover()),
+                new Weighted(0, new AuditDeposits()),
                 new Weighted(0, new AwaitEvent()),
                 new Weighted(0, new AwaitAnswers()),
                 new Weighted(0, new HealthCheck()));
@@ -88,6 +97,10 @@ final class Catalogue {
                 new ConfigurationUpdate(),
                 new ExpiringClientCertificate(),
                 new ExpiringPeerCertificate(),
+                new LaggingPeer(),
+                new Rollback(),
+                new Takeover(),
+                new RepeatedTakeover(),
                 new JoinFromSnapshot(),
                 new RestoreFromBackup());
     }
@@ -101,6 +114,7 @@ final class Catalogue {
                 new EventsArriveOnce(BankContract.BANK),
                 new HistoryFollowsFromChain(),
                 new PurgedDataStaysGone(),
+                new AcknowledgedDataIsKept(),
                 new SnapshotsMatchChain(),
                 new BackupsMatchChain(),
                 new InvalidCertificatesAreRefused(),

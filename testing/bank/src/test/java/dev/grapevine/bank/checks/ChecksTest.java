@@ -18,6 +18,7 @@ import dev.grapevine.bank.checks.PeersDoNotCrash.Logged;
 import dev.grapevine.bank.checks.PurgedDataStaysGone.Lookup;
 import dev.grapevine.bank.checks.SnapshotsMatchChain.Snapshot;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Each check accepts correct observations of a small chain, and reports each kind of wrong observation. */
@@ -157,6 +158,15 @@ class ChecksTest {
         reports("earlier block", check, new Snapshot(FOUNDER, 3, 1, "h1", "s1"));
         reports("commit hash", check, new Snapshot(FOUNDER, 2, 2, "h3", "s2"));
         reports("differ", check, good, new Snapshot(JOINER, 3, 3, "h3", "other"));
+    }
+
+    @Test
+    void acknowledgedPrivateDataMustBeKeptUnchanged() {
+        Check check = new AcknowledgedDataIsKept();
+        AcknowledgedDataIsKept.Deposit deposit = new AcknowledgedDataIsKept.Deposit("key", "value", 2);
+        accepts(check, deposit, new AcknowledgedDataIsKept.Held(FOUNDER, Map.of("key", "value")));
+        reports("another value", check, deposit, new AcknowledgedDataIsKept.Held(FOUNDER, Map.of("key", "other")));
+        reports("is lost", check, deposit, new AcknowledgedDataIsKept.Lost(JOINER, deposit));
     }
 
     @Test

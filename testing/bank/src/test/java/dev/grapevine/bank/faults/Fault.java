@@ -22,6 +22,11 @@ public interface Fault {
         return true;
     }
 
+    /** Whether this is a long run. Faults that start another peer, or restart one several times, are too expensive for the short run. */
+    static boolean isLongRun() {
+        return Long.getLong("bank.seconds", 0) > 0;
+    }
+
     default String name() {
         return getClass().getSimpleName();
     }

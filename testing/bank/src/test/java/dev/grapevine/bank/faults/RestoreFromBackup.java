@@ -15,6 +15,6 @@ public final class RestoreFromBackup implements Fault {
     /** A fourth peer process is too expensive for the short run, which checks each backup's commit hash without starting a peer on it. */
     @Override
     public boolean isAvailable() {
-        return Long.getLong("bank.seconds", 0) > 0;
+        return Fault.isLongRun();
     }
 }

@@ -125,6 +125,24 @@ public final class Network implements AutoCloseable {
         joined.add(peer);
     }
 
+    /** Adds a peer with a new identity, which starts in the directory of a Go peer that had the first founder's blocks. */
+    public synchronized void addSuccessor(Organisation organisation, boolean leader) throws IOException {
+        Peer founder = launched.get(organisations.indexOf(organisation));
+        Peer peer = new Peer(this, "successor" + ++joiners, organisation);
+        launched.add(peer);
+        Await.success("writing a Go peer's blocks", () -> GoPeerFiles.write(peer));
+        peer.launch(founder, leader);
+        peer.awaitStarted();
+        Deployment.CHAINCODES.forEach(chaincode -> deployment.deploy(chaincode, founder, peer));
+        peer.listen();
+        joined.add(peer);
+    }
+
+    /** The first founder, which is the only peer that always has the whole chain. */
+    public Peer keeper() {
+        return launched.get(0);
+    }
+
     /** Retires all joiners but the newest. Their chains are read once more for the checks. */
     public void retireOldJoiners() {
         while (launched.size() > organisations.size() + 1) {

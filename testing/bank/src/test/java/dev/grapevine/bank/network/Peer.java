@@ -14,6 +14,9 @@ import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.pkcs11.SoftHsm;
+import dev.grapevine.node.config.ConfigurationException;
+import dev.grapevine.peer.StoppedPeer;
+import dev.grapevine.peer.config.CoreYaml;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -134,10 +137,10 @@ public final class Peer implements AutoCloseable {
                         builder,
                         network.usesCouchDb() ? "CouchDB" : "goleveldb",
                         ENDORSER_LIMIT));
-        spawn();
+        spawn(Map.of());
     }
 
-    private void spawn() throws IOException {
+    private void spawn(Map<String, String> settings) throws IOException {
         String ports = "{\"%s\":\"%d\",\"%s\":\"%d\"}"
                 .formatted(
                         BankContract.BANK,
@@ -145,6 +148,7 @@ public final class Peer implements AutoCloseable {
                         BankContract.TELLER,
                         chaincodePorts.get(BankContract.TELLER));
         Map<String, String> variables = new HashMap<>(hsm == null ? Map.of() : hsm.variables());
+        variables.putAll(settings);
         variables.put("CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG", ports);
         process = new PeerProcess(name, directory, variables, journal());
     }
@@ -165,7 +169,36 @@ public final class Peer implements AutoCloseable {
     public synchronized void restart(Duration downtime) {
         process.kill();
         Await.pause(downtime);
-        Await.success("launching " + name, this::spawn);
+        startAgain(Map.of());
+    }
+
+    /** Restarts the peer with {@code CORE_} variables, which last until its next restart. */
+    public synchronized void restartWith(Map<String, String> settings) {
+        process.kill();
+        startAgain(settings);
+    }
+
+    /** Kills the process, does something, and starts the peer again even if that has failed. */
+    public synchronized void whileStopped(Await.Attempt meanwhile) throws Exception {
+        process.kill();
+        try {
+            meanwhile.run();
+        } finally {
+            startAgain(Map.of());
+        }
+    }
+
+    /** Runs an offline command in the data directory; call it within {@link #whileStopped}. A failure fails the test. */
+    public void change(StoppedPeer.Operation operation) {
+        try {
+            StoppedPeer.change(CoreYaml.read(directory.resolve("core.yaml"), Map.of()), operation);
+        } catch (IOException | ConfigurationException | RuntimeException e) {
+            throw new AssertionError("an offline command has failed on " + name, e);
+        }
+    }
+
+    private void startAgain(Map<String, String> settings) {
+        Await.success("launching " + name, () -> spawn(settings));
         awaitStarted();
     }
 
