@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,8 +54,6 @@ class LargeBlocksTest {
     void largeBlocksAreCommittedAndServedAndALargerOneWaitsForALargerHeap() throws IOException {
         try (DemoNetwork network = new DemoNetwork(folder, 2, HEAP_MIB)) {
             List<DemoPeer> peers = network.peers();
-            appoint(peers.get(0), true);
-            appoint(peers.get(1), false);
             network.start();
             eventually(
                     PATIENCE,
@@ -93,16 +90,6 @@ class LargeBlocksTest {
                     folder.resolve("larger.log")));
             awaitHeight(first, 6);
         }
-    }
-
-    /** An election would take longer than the rest of the test. */
-    private void appoint(DemoPeer peer, boolean leader) throws IOException {
-        Path config = folder.resolve(peer.name()).resolve("core.yaml");
-        Files.writeString(
-                config,
-                Files.readString(config)
-                        .replace("useLeaderElection: true", "useLeaderElection: false")
-                        .replace("orgLeader: false", "orgLeader: " + leader));
     }
 
     private static int read(DemoNetwork network, long block) {
