@@ -229,8 +229,8 @@ final class InboundCall implements ArrivingCall {
         }
     }
 
-    /** For how many nanoseconds we have waited for the client; 0 while it is we who are at work. */
+    /** For how many nanoseconds we have waited for the client; 0 while the call is served or waits for one of our threads. */
     synchronized long waited() {
-        return served ? 0 : System.nanoTime() - waitingSince;
+        return served || queued != null ? 0 : System.nanoTime() - waitingSince;
     }
 }
