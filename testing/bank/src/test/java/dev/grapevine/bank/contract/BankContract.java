@@ -2,6 +2,7 @@ package dev.grapevine.bank.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.bank.checks.Book;
 import dev.grapevine.bank.checks.HistoryFollowsFromChain;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.zip.CRC32;
 import org.hyperledger.fabric.shim.Chaincode;
 import org.hyperledger.fabric.shim.ChaincodeStub;
 import org.hyperledger.fabric.shim.ledger.KeyModification;
@@ -21,6 +23,9 @@ public final class BankContract {
     public static final String TELLER = "teller";
     public static final String COLLECTION = "vault";
 
+    /** Stands for the filler in a value that {@link #fill} expands. */
+    public static final String FILLER = "@";
+
     private final ChaincodeStub stub;
 
     BankContract(ChaincodeStub stub) {
@@ -30,6 +35,18 @@ public final class BankContract {
     /** The key of an account. Keys sort as the numbers do. */
     public static String key(int account) {
         return String.format(Locale.ROOT, "account%04d", account);
+    }
+
+    /** Makes a value large. A transaction whose chaincode does that carries the large value only once. */
+    public static String fill(String template, int length) {
+        return template.replace(FILLER, "x".repeat(length));
+    }
+
+    /** Returns what a search reports instead of a value. */
+    public static String digest(ByteString value) {
+        CRC32 checksum = new CRC32();
+        checksum.update(value.toByteArray());
+        return value.size() + ":" + checksum.getValue();
     }
 
     /** Runs the function that the proposal names, and returns its result. */
@@ -50,6 +67,12 @@ public final class BankContract {
             case "read" -> read(Book.valueOf(arguments.get(0)), arguments.get(1));
             case "store" -> store(arguments.get(0), arguments.get(1));
             case "purge" -> purge(arguments.get(0));
+            case "fill" -> {
+                String value = fill(arguments.get(2), Integer.parseInt(arguments.get(3)));
+                write(Book.valueOf(arguments.get(0)), arguments.get(1), value.getBytes(UTF_8));
+                yield "";
+            }
+            case "search" -> search(Book.valueOf(arguments.get(0)), arguments.get(1));
             case "relay" -> relay(arguments);
             default -> throw new IllegalArgumentException("unknown function " + stub.getFunction());
         };
@@ -88,8 +111,7 @@ public final class BankContract {
      */
     private String statements(Book book, String gate) {
         String query = "{\"selector\": {}, \"sort\": [{\"balance\": \"desc\"}]}";
-        Iterable<KeyValue> statements =
-                book == Book.PUBLIC ? stub.getQueryResult(query) : stub.getPrivateDataQueryResult(COLLECTION, query);
+        Iterable<KeyValue> statements = query(book, query);
         Gate.pass(gate);
         Map<String, String> balances = new TreeMap<>();
         statements.forEach(statement -> balances.merge(
@@ -97,6 +119,18 @@ public final class BankContract {
                 statement.getStringValue().replaceAll("[^-\\d]", ""),
                 (one, other) -> one + " " + other));
         return String.join(" ", balances.values());
+    }
+
+    private Iterable<KeyValue> query(Book book, String query) {
+        return book == Book.PUBLIC ? stub.getQueryResult(query) : stub.getPrivateDataQueryResult(COLLECTION, query);
+    }
+
+    /** Returns a line for each result of a rich query, with its key and the digest of its value. */
+    private String search(Book book, String query) {
+        List<String> lines = new ArrayList<>();
+        query(book, query)
+                .forEach(found -> lines.add(found.getKey() + " " + digest(ByteString.copyFrom(found.getValue()))));
+        return String.join("\n", lines);
     }
 
     private String history(String key) {

@@ -24,20 +24,22 @@ import org.hyperledger.fabric.traces.Traces;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One chaincode for one peer, served by Fabric's Java shim with its default pool of five threads. It runs in the test's JVM, so that faults can
+ * One chaincode for one peer, served by Fabric's Java shim with a pool of threads. It runs in the test's JVM, so that faults can
  * hold a transaction at an exact point and the test can watch the messages on the stream.
  */
 public final class ChaincodeService {
     private final String packageId;
     private final int port;
     private final boolean launched;
+    private final int threads;
     private @Nullable GrpcServer server;
     private @Nullable LaunchedShims launches;
     private volatile OpenRequests requests = new OpenRequests();
     private volatile Duration delay = Duration.ZERO;
 
     /** A chaincode that is {@code launched} dials the peer, and the port is that of {@link LaunchedShims}. */
-    public ChaincodeService(String packageId, int port, boolean launched) {
+    public ChaincodeService(String packageId, int port, boolean launched, int threads) {
+        this.threads = threads;
         this.launched = launched;
         this.packageId = packageId;
         this.port = port;
@@ -92,6 +94,8 @@ public final class ChaincodeService {
     private final class Shim extends ChaincodeBase {
         Shim() {
             processCommandLineOptions(new String[] {"--id", packageId});
+            getChaincodeConfig().setProperty("TP_CORE_POOL_SIZE", Integer.toString(threads));
+            getChaincodeConfig().setProperty("TP_MAX_POOL_SIZE", Integer.toString(threads));
             Metrics.initialize(getChaincodeConfig());
             Traces.initialize(getChaincodeConfig());
         }

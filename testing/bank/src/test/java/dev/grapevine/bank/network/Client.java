@@ -12,6 +12,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.client.Gateway;
 import org.hyperledger.fabric.client.GatewayException;
 import org.hyperledger.fabric.client.Hash;
@@ -36,6 +37,15 @@ public final class Client implements AutoCloseable {
 
     /** @param certificate the signer's certificate in PEM, as the gateway client presents it */
     Client(Peer peer, Connection connection, SigningIdentity signer, ByteString certificate) {
+        this(peer, connection, signer, certificate, Client::withDeadline);
+    }
+
+    private Client(
+            Peer peer,
+            Connection connection,
+            SigningIdentity signer,
+            ByteString certificate,
+            UnaryOperator<CallOptions> options) {
         this.peer = peer;
         this.connection = connection;
         // The library's own signer would take more CPU time than the peer takes for the whole call.
@@ -44,11 +54,16 @@ public final class Client implements AutoCloseable {
                 .hash(Hash.NONE)
                 .signer(message -> signer.sign(ByteString.copyFrom(message)).toByteArray())
                 .connection(connection.channel())
-                .evaluateOptions(Client::withDeadline)
-                .endorseOptions(Client::withDeadline)
-                .submitOptions(Client::withDeadline)
-                .commitStatusOptions(Client::withDeadline)
+                .evaluateOptions(options)
+                .endorseOptions(options)
+                .submitOptions(options)
+                .commitStatusOptions(options)
                 .connect();
+    }
+
+    /** Returns a client with another identity, which shares this client's connection and need not be closed. */
+    public Client as(SigningIdentity signer, ByteString certificate, Duration deadline) {
+        return new Client(peer, connection, signer, certificate, options -> options.withDeadlineAfter(deadline));
     }
 
     private record PemIdentity(String mspId, ByteString certificate) implements Identity {

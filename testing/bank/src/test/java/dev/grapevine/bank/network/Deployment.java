@@ -20,27 +20,31 @@ final class Deployment {
     /** Either organisation can endorse alone, so transactions continue while a peer is down. */
     private static final String POLICY = "OR('Org1MSP.peer','Org2MSP.peer')";
 
-    /** An endorser pushes private data to one other peer, so a third peer has to pull it. */
     private static final String COLLECTIONS = """
-        [{"name": "%s", "policy": "OR('Org1MSP.member','Org2MSP.member')", "requiredPeerCount": 1, "maxPeerCount": 1}]
-        """.formatted(BankContract.COLLECTION);
+            [{"name": "%s", "policy": "%s", "requiredPeerCount": %d, "maxPeerCount": 1}]
+            """;
 
     private static final String INDEX = """
-        {"index": {"fields": ["balance"]}, "ddoc": "statements", "name": "balance"}
-        """;
+            {"index": {"fields": ["%1$s"]}, "ddoc": "statements", "name": "%1$s"}
+            """;
 
     private final Path collections;
     private final Path indexes;
+    private final String policy;
     private final Map<String, String> packageIds = new ConcurrentHashMap<>();
 
-    Deployment(Path directory) throws IOException {
-        this.collections = Files.writeString(directory.resolve("collections.json"), COLLECTIONS);
+    /** Unless it is alone, an endorser pushes private data to one other peer, so a third peer has to pull it. */
+    Deployment(Path directory, boolean alone, List<String> indexedFields) throws IOException {
+        this.policy = alone ? "OR('Org1MSP.peer')" : POLICY;
+        this.collections = Files.writeString(
+                directory.resolve("collections.json"),
+                COLLECTIONS.formatted(BankContract.COLLECTION, policy.replace(".peer", ".member"), alone ? 0 : 1));
         this.indexes = directory.resolve("META-INF");
         for (String place : List.of("indexes", "collections/" + BankContract.COLLECTION + "/indexes")) {
-            Files.writeString(
-                    Files.createDirectories(indexes.resolve("statedb/couchdb/" + place))
-                            .resolve("balance.json"),
-                    INDEX);
+            Path folder = Files.createDirectories(indexes.resolve("statedb/couchdb/" + place));
+            for (String field : indexedFields) {
+                Files.writeString(folder.resolve(field + ".json"), INDEX.formatted(field));
+            }
         }
     }
 
@@ -57,7 +61,7 @@ final class Deployment {
                 Network.CHANNEL.name(),
                 "--name=" + chaincode,
                 "--address=" + Network.HOST + ":{{." + chaincode + "}}",
-                "--policy=" + POLICY,
+                "--policy=" + policy,
                 "--peer=" + founder.address(),
                 "--install-on=" + peer.address(),
                 "--identity=" + founder.organisation().adminDirectory(),

@@ -2,6 +2,7 @@ package dev.grapevine.bank.network;
 
 import dev.grapevine.bank.checks.Book;
 import dev.grapevine.bank.checks.Journal;
+import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.NodeRole;
@@ -10,6 +11,7 @@ import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -30,14 +32,18 @@ public final class Network implements AutoCloseable {
     private final Journal journal = new Journal();
     private final List<Organisation> organisations;
     private final IssuedCertificate user;
-    private final Deployment deployment;
 
     /** Every peer that has been launched and not retired, the founders first. */
     private final List<Peer> launched = new CopyOnWriteArrayList<>();
 
     private final List<Peer> joined = new CopyOnWriteArrayList<>();
     private @Nullable Orderer orderer;
+    private @Nullable Deployment deployment;
+    private Map<String, String> variables = Map.of();
     private int joiners;
+
+    /** The Java shim has five threads by default. */
+    private int shimThreads = 5;
 
     /** @param couchDb whether the peers behave as with CouchDB, which adds rich queries and indexes */
     public Network(Path directory, boolean couchDb) throws IOException {
@@ -46,11 +52,11 @@ public final class Network implements AutoCloseable {
         Organisation first = new Organisation("Org1", directory);
         this.organisations = List.of(first, new Organisation("Org2", directory));
         this.user = first.issue("application", NodeRole.CLIENT, first.distantExpiry());
-        this.deployment = new Deployment(directory);
     }
 
     /** Starts the founders and the orderer, deploys the chaincodes and opens the accounts. */
     public void start() throws IOException {
+        deployment = new Deployment(directory, false, List.of("balance"));
         for (Organisation organisation : organisations) {
             Peer founder = new Peer(this, "founder" + (launched.size() + 1), organisation);
             if (launched.isEmpty() && SoftHsm.isInstalled()) {
@@ -68,6 +74,36 @@ public final class Network implements AutoCloseable {
                 Deployment.CHAINCODES,
                 chaincode -> joined.forEach(founder -> deployment.deploy(chaincode, founder, founder)));
         openAccounts();
+    }
+
+    /**
+     * Starts a smaller network instead: the first organisation's founder with the bank chaincode, without accounts or listeners.
+     *
+     * @param environment further variables for the peer's process
+     */
+    public Peer startAlone(Map<String, String> environment, int chaincodeThreads, List<String> indexedFields)
+            throws IOException {
+        variables = environment;
+        shimThreads = chaincodeThreads;
+        deployment = new Deployment(directory, true, indexedFields);
+        Peer peer = new Peer(this, "founder1", organisations.get(0));
+        launched.add(peer);
+        peer.launch(peer, true);
+        orderer = new Orderer(directory.resolve("orderer"), List.of(peer));
+        peer.awaitStarted();
+        Await.success(
+                "joining " + peer,
+                () -> new PeerClient(peer.admin()).join(orderer.genesis().toByteString()));
+        deployment.deploy(BankContract.BANK, peer, peer);
+        return peer;
+    }
+
+    int shimThreads() {
+        return shimThreads;
+    }
+
+    Map<String, String> variables() {
+        return variables;
     }
 
     private void join(Peer peer, Consumer<PeerClient> request) {

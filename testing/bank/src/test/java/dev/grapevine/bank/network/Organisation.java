@@ -56,7 +56,7 @@ public final class Organisation {
         return base.resolve("peers").resolve(peer.name());
     }
 
-    SigningIdentity identity(IssuedCertificate certificate) {
+    public SigningIdentity identity(IssuedCertificate certificate) {
         return certificate
                 .signingIdentity(generated.msp(), SignatureProvider.fastest())
                 .value();

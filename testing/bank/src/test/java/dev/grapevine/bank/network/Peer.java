@@ -150,6 +150,7 @@ public final class Peer implements AutoCloseable {
         Map<String, String> variables = new HashMap<>(hsm == null ? Map.of() : hsm.variables());
         variables.putAll(settings);
         variables.put("CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG", ports);
+        variables.putAll(network.variables());
         process = new PeerProcess(name, directory, variables, journal());
     }
 
@@ -212,8 +213,8 @@ public final class Peer implements AutoCloseable {
     }
 
     void serve(String chaincode, String packageId) throws IOException {
-        ChaincodeService service =
-                new ChaincodeService(packageId, chaincodePorts.get(chaincode), chaincode.equals(BankContract.TELLER));
+        ChaincodeService service = new ChaincodeService(
+                packageId, chaincodePorts.get(chaincode), chaincode.equals(BankContract.TELLER), network.shimThreads());
         chaincodes.put(chaincode, service);
         service.start();
     }
