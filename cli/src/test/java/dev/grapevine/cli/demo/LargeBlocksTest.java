@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,11 +25,21 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A leader and its follower run as processes whose heaps are hardly more than four blocks. */
+/**
+ * A leader runs as a process whose heap is hardly more than four blocks. The property {@code large.full} adds a follower, more blocks and
+ * readers, and a restart with a larger heap.
+ */
 @Tag("system")
 @Isolated
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LargeBlocksTest {
+    private static final boolean FULL = Boolean.getBoolean("large.full");
+    private static final int BLOCKS = FULL ? 3 : 1;
+    private static final int READERS = FULL ? 6 : 3;
+
+    /** The genesis block and the chaincode definition come first. */
+    private static final int FIRST = 2;
+
     private static final int HEAP_MIB = 72;
     private static final int LARGE = 16 << 20;
     private static final int TOO_LARGE = 20 << 20;
@@ -52,8 +63,12 @@ class LargeBlocksTest {
 
     @Test
     void largeBlocksAreCommittedAndServedAndALargerOneWaitsForALargerHeap() throws IOException {
-        try (DemoNetwork network = new DemoNetwork(folder, 2, HEAP_MIB)) {
+        try (DemoNetwork network = new DemoNetwork(folder, FULL ? 2 : 1, HEAP_MIB)) {
             List<DemoPeer> peers = network.peers();
+            DemoPeer leader = peers.get(0);
+            for (DemoPeer peer : peers) {
+                appoint(peer, peer.equals(leader));
+            }
             network.start();
             eventually(
                     PATIENCE,
@@ -63,33 +78,45 @@ class LargeBlocksTest {
             network.joinAll();
             network.define();
 
-            network.order(3, LARGE);
-            peers.forEach(peer -> awaitHeight(peer, 5));
-            List<CompletableFuture<Integer>> readers = IntStream.range(0, 6)
+            network.order(BLOCKS, LARGE);
+            peers.forEach(peer -> awaitHeight(peer, FIRST + BLOCKS));
+            List<CompletableFuture<Integer>> readers = IntStream.range(0, READERS)
                     .mapToObj(reader -> CompletableFuture.supplyAsync(
-                            () -> read(network, 2 + reader % 3), task -> new Thread(task).start()))
+                            () -> read(network, FIRST + reader % BLOCKS), task -> new Thread(task).start()))
                     .toList();
             assertThat(readers).allSatisfy(reader -> assertThat(reader.join()).isGreaterThan(LARGE));
 
+            // The follower need not hear of this block, because a halted leader cannot serve it.
             network.order(1, TOO_LARGE);
-            for (DemoPeer peer : peers) {
-                eventually(
-                        PATIENCE,
-                        () -> assertThat(page(peer, "healthz")).contains("halted: block 5 has 20.0 MiB", "-Xmx128m"));
-                assertThat(page(peer, "network")).contains("AbsoluteMaxBytes allows blocks of 90.0 MiB");
-                assertThat(folder.resolve(peer.name() + ".log")).content().contains("Heap is too small");
-                peer.stop();
-            }
+            eventually(
+                    PATIENCE,
+                    () -> assertThat(page(leader, "healthz"))
+                            .contains("halted: block " + (FIRST + BLOCKS) + " has 20.0 MiB", "-Xmx128m"));
+            assertThat(page(leader, "network")).contains("AbsoluteMaxBytes allows blocks of 90.0 MiB");
+            assertThat(folder.resolve("peer0.log")).content().contains("Heap is too small");
+            assertThat(peers).allMatch(DemoPeer::isAlive);
+            peers.forEach(DemoPeer::kill);
 
-            DemoPeer first = peers.get(0);
-            String config = folder.resolve("peer0/core.yaml").toString();
-            network.add(new NodeProcess(
-                    "larger",
-                    DemoNetwork.command(128, "node", "start", "--config", config),
-                    Map.of(),
-                    folder.resolve("larger.log")));
-            awaitHeight(first, 6);
+            if (FULL) {
+                String config = folder.resolve("peer0/core.yaml").toString();
+                network.add(new NodeProcess(
+                        "larger",
+                        DemoNetwork.command(128, "node", "start", "--config", config),
+                        Map.of(),
+                        folder.resolve("larger.log")));
+                awaitHeight(leader, FIRST + BLOCKS + 1);
+            }
         }
+    }
+
+    /** An election would take longer than the rest of the test. */
+    private void appoint(DemoPeer peer, boolean leader) throws IOException {
+        Path config = folder.resolve(peer.name()).resolve("core.yaml");
+        Files.writeString(
+                config,
+                Files.readString(config)
+                        .replace("useLeaderElection: true", "useLeaderElection: false")
+                        .replace("orgLeader: false", "orgLeader: " + leader));
     }
 
     private static int read(DemoNetwork network, long block) {
