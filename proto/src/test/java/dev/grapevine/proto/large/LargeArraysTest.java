@@ -2,12 +2,14 @@ package dev.grapevine.proto.large;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.ref.Reference;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class LargeArraysTest {
     private static final int LARGE = LargeArrays.LARGE;
+
+    /** Keeps arrays reachable. */
+    private final byte[][] held = new byte[2][];
 
     private long now;
     private int collections;
@@ -19,7 +21,8 @@ class LargeArraysTest {
 
     @Test
     void refusesAnArrayUntilAnEarlierOneIsUnreachable() {
-        byte[][] held = {memory.tryAllocate(LARGE), memory.tryAllocate(LARGE)};
+        held[0] = memory.tryAllocate(LARGE);
+        held[1] = memory.tryAllocate(LARGE);
         assertThat(memory.isShort()).isFalse();
 
         assertThat(memory.tryAllocate(LARGE) == null).isTrue();
@@ -34,7 +37,6 @@ class LargeArraysTest {
         now += Duration.ofSeconds(3).toNanos();
         assertThat(memory.tryAllocate(LARGE) != null).isTrue();
         assertThat(memory.isShort()).isFalse();
-        Reference.reachabilityFence(held);
     }
 
     @Test
