@@ -107,6 +107,19 @@ tests:
           - exp_labels: {job: peers, instance: a, channel: lab, severity: critical}
             exp_annotations: {summary: "a and another peer disagree about transactions in lab"}
 
+  - name: damage is found, and then repaired
+    interval: 1m
+    input_series:
+      - {series: 'ledger_damaged{job="peers", instance="a", channel="lab"}', values: 0 1 0}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: LedgerDamaged
+        exp_alerts:
+          - exp_labels: {job: peers, instance: a, channel: lab, severity: critical}
+            exp_annotations: {summary: "a has found damage in the files of lab"}
+      - eval_time: 2m
+        alertname: LedgerDamaged
+
   - name: one organisation differs, then a second one, until the ledger is repaired
     interval: 1m
     input_series:

@@ -45,6 +45,10 @@ groups:
         expr: ledger_validation_stopped == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} only replicates {{ $labels.channel }}; its log says why"}
+      - alert: LedgerDamaged
+        expr: ledger_damaged == 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has found damage in the files of {{ $labels.channel }}"}
       - alert: LedgerForked
         expr: ledger_forked == 1
         labels: {severity: critical}

@@ -85,7 +85,19 @@ public final class Output {
     /** Runs a task that reports its own progress, and prints the progress as {@link #during} does. */
     public <T> T following(String initially, Function<Progress, T> task) {
         AtomicReference<String> state = new AtomicReference<>(initially);
-        return during(state::get, () -> task.apply(state::set));
+        return during(
+                state::get,
+                () -> task.apply(new Progress() {
+                    @Override
+                    public void report(String status) {
+                        state.set(status);
+                    }
+
+                    @Override
+                    public void announce(String text) {
+                        remark("grapevine: " + text);
+                    }
+                }));
     }
 
     /** Writes a serialised message into a file. */

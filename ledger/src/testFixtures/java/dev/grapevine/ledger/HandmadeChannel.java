@@ -20,6 +20,7 @@ import dev.grapevine.ledger.compose.TransactionDraft;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.MemoryStateStore;
 import dev.grapevine.ledger.store.StateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
@@ -214,10 +215,18 @@ public final class HandmadeChannel {
         Block block = Block.newBuilder()
                 .setHeader(BlockHeader.newBuilder()
                         .setNumber(height())
+                        .setPreviousHash(lastHash())
                         .setDataHash(Sha256.of(ByteString.copyFrom(data.getDataList()))))
                 .setData(data)
                 .build();
         return validator.commit(validator.rules().examine(block));
+    }
+
+    /** Only a store that keeps its blocks has a hash chain. */
+    private ByteString lastHash() {
+        return store instanceof RocksStateStore ledger
+                ? ledger.chain().headerHash(height() - 1).orElse(ByteString.EMPTY)
+                : ByteString.EMPTY;
     }
 
     /** Validates the next block; gives the codes of its transactions. */

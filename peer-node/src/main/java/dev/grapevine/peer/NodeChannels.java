@@ -1,7 +1,9 @@
 package dev.grapevine.peer;
 
 import com.google.common.util.concurrent.MoreExecutors;
+import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
@@ -34,9 +36,12 @@ import dev.grapevine.services.ServedChannels;
 import dev.grapevine.state.CatchUpProgress;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,6 +82,10 @@ final class NodeChannels implements ChannelAdministration {
     private final SnapshotJoining snapshots = new SnapshotJoining(this::joinWith);
     private final AtomicBoolean opening = new AtomicBoolean();
     private boolean frozen;
+
+    /** The channels that are closed for a repair, and are neither opened, joined nor left meanwhile. */
+    private final Set<ChannelId> inRepair = new HashSet<>();
+
     private Consumer<ServedChannel> whenOpened = channel -> {};
 
     NodeChannels(
@@ -144,7 +153,9 @@ final class NodeChannels implements ChannelAdministration {
 
     private synchronized void openUnopened() {
         if (!frozen) {
-            open.unopened().keySet().forEach(this::open);
+            open.unopened().keySet().stream()
+                    .filter(channel -> !inRepair.contains(channel))
+                    .forEach(this::open);
         }
     }
 
@@ -175,6 +186,9 @@ final class NodeChannels implements ChannelAdministration {
     private synchronized Verdict<ChannelId> unlessJoined(ChannelId channel) {
         if (frozen) {
             return Verdict.rejected("stopping", "the node is stopping");
+        }
+        if (inRepair.contains(channel)) {
+            return beingRepaired(channel);
         }
         if (ledgers.marks().has(channel, Mark.PAUSED)) {
             return Verdict.rejected("paused", "ledger [" + channel + "] already exists with state [INACTIVE]");
@@ -302,6 +316,9 @@ final class NodeChannels implements ChannelAdministration {
     }
 
     private synchronized Verdict<ChannelId> leaveNow(ChannelId channel) {
+        if (inRepair.contains(channel)) {
+            return beingRepaired(channel);
+        }
         boolean wanted = unjoined.containsKey(channel);
         if (wanted) {
             unjoined = Map.of();
@@ -310,13 +327,7 @@ final class NodeChannels implements ChannelAdministration {
         boolean unopened = open.unopened().containsKey(channel);
         Optional<ServedChannel> left = open.remove(channel);
         if (left.isPresent()) {
-            calls.await(() -> {
-                node.leave(channel);
-                trust.close(channel);
-                node.revalidateIdentities();
-                return channel;
-            });
-            left.get().ledger().close();
+            close(left.get());
         } else if (!unopened && !wanted) {
             return Verdict.rejected(NOT_JOINED, "channel " + channel + " is not joined");
         }
@@ -327,6 +338,57 @@ final class NodeChannels implements ChannelAdministration {
             return Verdict.rejected(
                     "not-noted", "left " + channel + ", but only until the next start: " + e.getMessage());
         }
+    }
+
+    private void close(ServedChannel channel) {
+        calls.await(() -> {
+            node.leave(channel.id());
+            trust.close(channel.id());
+            node.revalidateIdentities();
+            return channel;
+        });
+        channel.ledger().close();
+    }
+
+    private static Verdict<ChannelId> beingRepaired(ChannelId channel) {
+        return Verdict.rejected("being-repaired", "the ledger of channel " + channel + " is being repaired");
+    }
+
+    /** Works on the files of a ledger. */
+    interface Repair<T> {
+        T run() throws IOException;
+    }
+
+    /** Closes a channel for a repair on the calling thread, and then opens it again unless it is paused. */
+    <T> T whileClosed(ChannelId channel, Repair<T> repair) throws IOException {
+        boolean paused = ledgers.marks().has(channel, Mark.PAUSED);
+        try {
+            synchronized (this) {
+                inRepair.add(channel);
+                Optional<ServedChannel> served = open.find(channel);
+                if (!paused) {
+                    open.suspend(channel, "its ledger is being repaired");
+                }
+                served.ifPresent(this::close);
+            }
+            return repair.run();
+        } finally {
+            synchronized (this) {
+                inRepair.remove(channel);
+                if (!paused && !frozen) {
+                    open(channel);
+                }
+            }
+        }
+    }
+
+    /** The addresses of the channel's live peers, or of all live peers if the channel is not open. */
+    List<String> addressesOfPeers(ChannelId channel) {
+        return calls.await(() -> node.channel(channel)
+                .map(joined -> joined.peers().stream().map(ChannelPeer::member))
+                .orElseGet(() -> node.discovery().alive().stream())
+                .map(NetworkMember::preferredEndpoint)
+                .toList());
     }
 
     @Override

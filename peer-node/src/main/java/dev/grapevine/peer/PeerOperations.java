@@ -9,7 +9,12 @@ import dev.grapevine.services.admin.LedgerOperations;
 import java.io.IOException;
 
 /** Passes each long operation that an administrator requests to the code that carries it out. */
-record PeerOperations(ServedChannels channels, PeerBackup backup, PeerPruning pruning)
+record PeerOperations(
+        ServedChannels channels,
+        PeerBackup backup,
+        PeerPruning pruning,
+        PeerVerification verification,
+        PeerRepair repair)
         implements LedgerOperations.Work {
     @Override
     public OperationReport run(LedgerOperation wanted, Progress progress) throws IOException {
@@ -20,6 +25,10 @@ record PeerOperations(ServedChannels channels, PeerBackup backup, PeerPruning pr
             case BACKUP ->
                 report.setBackup(Backups.ofRunning(backup, channels, wanted.getBackup(), progress))
                         .build();
+            case VERIFY ->
+                report.setVerify(verification.run(wanted.getVerify(), progress)).build();
+            case REPAIR ->
+                report.setRepair(repair.run(wanted.getRepair(), progress)).build();
             case KIND_NOT_SET ->
                 throw new IllegalArgumentException("this peer does not know the operation; upgrade it");
         };

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.comm.grpc.GrpcTransport;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
@@ -18,6 +19,7 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.peer.config.CouchDbSettings;
+import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.peer.health.HealthWatch;
 import dev.grapevine.peer.health.PeerHealth;
@@ -25,18 +27,22 @@ import dev.grapevine.peer.orderer.GrpcOrdererStreams;
 import dev.grapevine.peer.orderer.OrdererTls;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
+import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.services.ChannelAccess;
 import dev.grapevine.services.admin.LedgerOperations;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +61,7 @@ final class PeerParts implements NodeParts {
 
     private final HostedChaincodes chaincodes;
     private final PeerPruning pruning;
+    private final PeerVerification verification;
     private final HealthWatch watch;
     private final List<ServerServiceDefinition> services;
 
@@ -92,8 +99,10 @@ final class PeerParts implements NodeParts {
         chaincodes = forClients.chaincodes();
         pruning = new PeerPruning(channels.open(), options, resources.control());
         PeerBackup backup = options.services().backups().forPeer(options.node().storage(), ledgers);
-        LedgerOperations operations =
-                new LedgerOperations(new PeerOperations(channels.open(), backup, pruning), resources.control());
+        verification = new PeerVerification(channels.open(), options, meters, Instant::now, resources.control());
+        PeerRepair repair = new PeerRepair(options, ledgers, channels, verification);
+        LedgerOperations operations = new LedgerOperations(
+                new PeerOperations(channels.open(), backup, pruning, verification, repair), resources.control());
         runtime.atEnd(operations::close);
         services = forClients.all(chaincodes, operations, transport.tlsCertificateHash());
     }
@@ -124,18 +133,32 @@ final class PeerParts implements NodeParts {
     }
 
     static ValidationSettings validation(PeerOptions options, Executor workers) {
-        CouchDbSettings couchDb = options.services().couchDb();
-        return new ValidationSettings(
-                options.services().stateDatabase(),
+        return validation(
+                options.node().identity().mspId(),
+                options.settings(),
+                options.services(),
                 options.node().provider(),
+                workers);
+    }
+
+    static ValidationSettings validation(
+            MspId organisation,
+            PeerSettings settings,
+            ServiceSettings services,
+            SignatureProvider provider,
+            Executor workers) {
+        CouchDbSettings couchDb = services.couchDb();
+        return new ValidationSettings(
+                services.stateDatabase(),
+                provider,
                 workers,
                 new PrivateDataSettings(
-                        options.node().identity().mspId(),
-                        options.settings().privateData().transientstoreMaxBlockRetention(),
-                        options.settings().privateData().purgedKeyAuditLogging(),
-                        options.settings().privateData().pullRetryThreshold()),
+                        organisation,
+                        settings.privateData().transientstoreMaxBlockRetention(),
+                        settings.privateData().purgedKeyAuditLogging(),
+                        settings.privateData().pullRetryThreshold()),
                 new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())),
-                options.services().trustsGoPeer());
+                services.trustsGoPeer());
     }
 
     @Override
@@ -161,6 +184,10 @@ final class PeerParts implements NodeParts {
         return pruning;
     }
 
+    PeerVerification verification() {
+        return verification;
+    }
+
     NodeChannels channels() {
         return channels;
     }
@@ -181,6 +208,7 @@ final class PeerParts implements NodeParts {
         runtime.loop().execute(watch::start);
         runtime.loop().every(OPENING, channels::openMissing);
         runtime.loop().every(PeerPruning.PERIOD, pruning::applyRetention);
+        runtime.loop().every(PeerVerification.PERIOD, verification::verifyDue);
         chaincodes.begin();
         runtime.loop().every(HostedChaincodes.REVIEW, chaincodes::review);
         log.info(
@@ -191,6 +219,7 @@ final class PeerParts implements NodeParts {
     @Override
     public Supplier<List<FailedCheck>> health() {
         ChannelFaults faults = channels.faults();
-        return () -> PeerHealth.judge(faults, watch.facts());
+        return () -> Stream.concat(verification.faults().stream(), PeerHealth.judge(faults, watch.facts()).stream())
+                .toList();
     }
 }

@@ -1,8 +1,13 @@
 package dev.grapevine.peer;
 
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.repair.Beginning;
+import dev.grapevine.ledger.repair.BlockSupply;
+import dev.grapevine.ledger.repair.LedgerRepair;
+import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.ledger.takeover.GoPeerSurvey;
@@ -12,17 +17,23 @@ import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.config.ServiceSettings;
+import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ForkJoinPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +50,10 @@ public final class StoppedPeer {
     private final FolderLock lock;
     private final LedgerDirectory ledgers;
     private final ValidationSettings validation;
+
+    /** Only a repair validates blocks and touches private data. */
+    private final ValidationSettings repairing;
+
     private final Takeover takeover;
 
     /** Works on a stopped peer. */
@@ -58,13 +73,12 @@ public final class StoppedPeer {
     }
 
     private StoppedPeer(
-            Path directory, Path snapshots, ServiceSettings services, FolderLock lock, LedgerDirectory ledgers) {
+            Path directory, Path snapshots, ValidationSettings validation, FolderLock lock, LedgerDirectory ledgers) {
         this.lock = lock;
         this.ledgers = ledgers;
-        // No operation validates a block, so the provider is never asked.
-        this.validation =
-                new ValidationSettings(services.stateDatabase(), SignatureProvider.bouncyCastle(), Runnable::run);
-        this.takeover = new Takeover(directory, snapshots, ledgers, validation);
+        this.repairing = validation;
+        this.validation = new ValidationSettings(validation.database(), validation.provider(), Runnable::run);
+        this.takeover = new Takeover(directory, snapshots, ledgers, this.validation);
     }
 
     /**
@@ -73,15 +87,27 @@ public final class StoppedPeer {
      * @throws IOException if a peer or another command is using the directory, or the operation fails
      */
     public static void change(PeerOptions options, Operation operation) throws IOException {
-        change(options.node().storage(), options.services(), operation);
+        change(
+                options.node().storage(),
+                options.node().identity().mspId(),
+                options.settings(),
+                options.services(),
+                operation);
     }
 
     /** The same without the peer's identity, which no operation needs: as in Fabric, the commands work in a shell that is set up for a client. */
     public static void change(PeerConfiguration configuration, Operation operation) throws IOException {
-        change(configuration.node().fileSystemPath(), configuration.services(), operation);
+        change(
+                configuration.node().fileSystemPath(),
+                configuration.node().localMspId(),
+                configuration.settings(),
+                configuration.services(),
+                operation);
     }
 
-    private static void change(Path directory, ServiceSettings services, Operation operation) throws IOException {
+    private static void change(
+            Path directory, MspId organisation, PeerSettings settings, ServiceSettings services, Operation operation)
+            throws IOException {
         Path snapshots = PeerOptions.snapshots(directory, services);
         if (!Files.isDirectory(directory.resolve("ledgers")) && !Files.isDirectory(directory.resolve("ledgersData"))) {
             throw new NoLedgersException(directory);
@@ -91,7 +117,9 @@ public final class StoppedPeer {
                                 BUSY + "lock is already acquired on file " + directory.resolve("lock")));
                 GoPeerLock goPeer = GoPeerLock.take(directory);
                 LedgerDirectory ledgers = LedgerDirectory.open(directory.resolve("ledgers"), snapshots, Meters.NONE)) {
-            operation.run(new StoppedPeer(directory, snapshots, services, lock, ledgers));
+            ValidationSettings validation = PeerParts.validation(
+                    organisation, settings, services, SignatureProvider.bouncyCastle(), ForkJoinPool.commonPool());
+            operation.run(new StoppedPeer(directory, snapshots, validation, lock, ledgers));
         } catch (GoPeerLock.HeldException e) {
             throw new IOException(BUSY + e.getMessage(), e);
         }
@@ -131,13 +159,51 @@ public final class StoppedPeer {
         LOG.info("The channel [{}] has been successfully unjoined", channel);
     }
 
-    /** Drops the state, history and indexes of all channels. The next start validates the stored blocks again. */
+    /** Drops the state, history and indexes of all channels, which the next start rebuilds. A damaged ledger is repaired and rebuilt at once. */
     public void rebuildDatabases() throws IOException {
         requireWholeChains("rebuild databases", activeAndPaused());
-        for (ChannelId channel : ledgers.joined()) {
-            ledgers.clearState(channel, validation);
-            LOG.info("Dropped the state, which the next start rebuilds: channel={}", channel);
+        each("rebuild databases", ledgers.joined(), channel -> {
+            RepairOutcome outcome = repair(channel, Long.MAX_VALUE);
+            // Results can differ if this command has other settings than the peer, which then has to compute them.
+            if (!outcome.rebuilt() || outcome.changesResults()) {
+                ledgers.clearState(channel, validation);
+                LOG.info("Dropped the state, which the next start rebuilds: channel={}", channel);
+            }
+        });
+    }
+
+    private interface ChannelStep {
+        void run(ChannelId channel) throws IOException;
+    }
+
+    /** A channel that fails does not keep the others from their turn. */
+    private static void each(String action, Collection<ChannelId> channels, ChannelStep step) throws IOException {
+        List<String> failures = new ArrayList<>();
+        for (ChannelId channel : channels) {
+            try {
+                step.run(channel);
+            } catch (IOException | LedgerException e) {
+                failures.add("channel [" + channel + "]: " + Printable.reason(e));
+            }
         }
+        if (!failures.isEmpty()) {
+            throw new IOException("cannot " + action + " of " + String.join("; ", failures)
+                    + (failures.size() < channels.size() ? ". The other channels are done" : ""));
+        }
+    }
+
+    /** Damaged files would outlast the operation, so it begins with a check, and with a repair that calls no other node. */
+    private RepairOutcome repair(ChannelId channel, long neededHeight) throws IOException {
+        RepairOutcome outcome = new LedgerRepair(channel, ledgers.database(channel), repairing, BlockSupply.NONE)
+                .run(Beginning.GENESIS, neededHeight, Progress.announcing(LOG::warn));
+        Repairs.finish(ledgers, channel, Repairs.describe(channel, outcome));
+        return outcome;
+    }
+
+    /** The ledgers, for an operation that changes them. */
+    LedgerDirectory claimLedgers() throws IOException {
+        lock.claim();
+        return ledgers;
     }
 
     /**
@@ -151,6 +217,9 @@ public final class StoppedPeer {
         SortedSet<ChannelId> channels = activeAndPaused();
         channels.add(channel);
         requireWholeChains("rollback any channel", channels);
+        if (ledgers.contains(channel)) {
+            repair(channel, block < 0 || block == Long.MAX_VALUE ? Long.MAX_VALUE : block + 1);
+        }
         long last = height(channel) - 1;
         // The command succeeds again if it was killed after its last write.
         boolean isRepeated = block == last && ledgers.preResetHeight(channel).read() > last + 1;
@@ -166,9 +235,12 @@ public final class StoppedPeer {
     public void reset() throws IOException {
         SortedSet<ChannelId> channels = activeAndPaused();
         requireWholeChains("reset channels", channels);
-        for (ChannelId channel : channels) {
+        each("reset the ledger", channels, channel -> {
+            if (ledgers.contains(channel)) {
+                repair(channel, 1);
+            }
             shorten(channel, 1);
-        }
+        });
         LOG.info("All channel ledgers have been successfully reset to the genesis block");
     }
 
@@ -208,13 +280,25 @@ public final class StoppedPeer {
         lock.claim();
         List<String> partial = new ArrayList<>();
         for (ChannelId channel : channels) {
-            if (ledgers.contains(channel) ? ledgers.beganWithSnapshot(channel) : !takeover.hasGenesis(channel)) {
+            if (ledgers.contains(channel) ? isKnownToBePartial(channel) : !takeover.hasGenesis(channel)) {
                 partial.add(channel.name());
             }
         }
         if (!partial.isEmpty()) {
             throw new IOException("cannot " + action + " because the peer contains channel(s) ["
                     + String.join(" ", partial) + "] that were bootstrapped from snapshot or pruned");
+        }
+    }
+
+    /** A ledger that is too damaged to tell must not block the other channels. Its own repair refuses if it lacks its first blocks. */
+    private boolean isKnownToBePartial(ChannelId channel) {
+        try {
+            return ledgers.beganWithSnapshot(channel);
+        } catch (LedgerException e) {
+            if (e.damage().isEmpty()) {
+                throw e;
+            }
+            return false;
         }
     }
 

@@ -8,7 +8,9 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.PreResetHeight;
@@ -18,15 +20,20 @@ import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.TestProposal;
 import dev.grapevine.services.endorser.EndorserService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +95,61 @@ class StoppedPeerTest {
         eventually(() -> assertThat(Math.min(ledger.validatedHeight(), ledger.settledHeight()))
                 .isGreaterThan(number));
         return peer.block(channel, number).join().orElseThrow();
+    }
+
+    /** Takes the Go peer's channels over, and leaves all their rows in tables. */
+    private Block takeOverAndFlush() throws IOException {
+        try (GossipPeer peer = start()) {
+            validated(peer, OTHER, 3);
+            Block last = validated(peer, LAB, 30);
+            peer.parts()
+                    .verification()
+                    .run(VerifyRequest.newBuilder().setMebibytesPerSecond(0).build(), Progress.NONE);
+            return last;
+        }
+    }
+
+    private Path file(ChannelId channel, String kind) throws IOException {
+        return FileDamage.kindsIn(data.resolve("ledgers/" + channel + "/chain"))
+                .get(kind)
+                .get(0);
+    }
+
+    @Test
+    void aRebuildReplacesDamagedFilesAlthoughAnotherChannelIsBeyondIt() throws IOException {
+        Block last = takeOverAndFlush();
+        Files.delete(file(LAB, "state"));
+        Files.write(file(LAB, "MANIFEST"), new byte[0]);
+        Files.delete(file(OTHER, "blob"));
+
+        assertThatThrownBy(() -> change(StoppedPeer::rebuildDatabases))
+                .hasMessageStartingWith("cannot rebuild databases of channel [other]: block 0 is damaged or lost")
+                .hasMessageEndingWith("The other channels are done");
+
+        try (GossipPeer peer = start()) {
+            assertThat(validated(peer, LAB, 30)).isEqualTo(last);
+            assertThat(ledger(peer, LAB).audit().orElseThrow().run(new Pace(0, Progress.NONE)))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aScheduledCheckComesOnceInItsInterval() throws IOException {
+        takeOverAndFlush();
+        try (GossipPeer peer = start()) {
+            AtomicReference<Instant> now = new AtomicReference<>(Instant.now().plus(Duration.ofDays(6)));
+            PeerVerification schedule =
+                    new PeerVerification(peer.parts().channels().open(), options(), meters, now::get, Runnable::run);
+            Files.delete(file(LAB, "history"));
+
+            schedule.verifyDue();
+            assertThat(schedule.faults()).isEmpty();
+
+            now.set(now.get().plus(Duration.ofDays(2)));
+            schedule.verifyDue();
+            assertThat(schedule.faults()).singleElement().asString().contains("channel lab", ".sst is missing");
+            assertThat(meters.scrape()).contains("ledger_verified_timestamp_seconds{channel=\"other\"}");
+        }
     }
 
     @Test

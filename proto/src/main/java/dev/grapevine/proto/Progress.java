@@ -1,5 +1,7 @@
 package dev.grapevine.proto;
 
+import java.util.function.Consumer;
+
 /** Receives the progress of a long operation, and cancels the operation when nobody wants its result any more. */
 @FunctionalInterface
 public interface Progress {
@@ -13,4 +15,24 @@ public interface Progress {
      * @throws java.util.concurrent.CancellationException if the operation must stop
      */
     void report(String status);
+
+    /** Passes on only the announcements, and never cancels. */
+    static Progress announcing(Consumer<String> listener) {
+        return new Progress() {
+            @Override
+            public void report(String status) {
+                // Nobody is watching.
+            }
+
+            @Override
+            public void announce(String text) {
+                listener.accept(text);
+            }
+        };
+    }
+
+    /** Tells the administrator something that no later report may replace, such as what the operation is about to do. */
+    default void announce(String text) {
+        report(text);
+    }
 }

@@ -35,6 +35,12 @@ public final class ServedChannels implements JoinedChannels {
         return !why.equals(unopened.put(channel, why));
     }
 
+    /** Turns a channel into one that cannot be opened. Clients are never told in between that there is no such channel. */
+    public void suspend(ChannelId channel, String why) {
+        unopened.put(channel, why);
+        open.remove(channel);
+    }
+
     /** Forgets a channel, and returns it if it was open. */
     public Optional<ServedChannel> remove(ChannelId channel) {
         unopened.remove(channel);

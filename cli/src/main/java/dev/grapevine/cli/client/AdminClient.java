@@ -3,6 +3,7 @@ package dev.grapevine.cli.client;
 import com.google.protobuf.ByteString;
 import dev.grapevine.data.Scope;
 import dev.grapevine.node.server.ClientCertificates;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.AdminGrpc;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.ChallengeRequest;
@@ -55,15 +56,23 @@ public record AdminClient(Connection connection) {
 
     /** Runs an operation on the peer's ledgers and returns its result. There is no deadline, and the operation ends with the connection. */
     public OperationReport operate(LedgerOperation.Builder wanted, Consumer<String> progress) {
+        return operateWith(wanted, progress::accept);
+    }
+
+    /** Runs an operation like {@link #operate}, and tells its announcements from its progress. */
+    OperationReport operateWith(LedgerOperation.Builder wanted, Progress progress) {
         return connection.call(() -> {
             Iterator<OperationReport> reports = AdminGrpc.newBlockingStub(connection.channel())
                     .runOperation(signed(AdminRequest.newBuilder().setLedgerOperation(wanted)));
             while (reports.hasNext()) {
                 OperationReport report = reports.next();
-                if (!report.hasProgress()) {
-                    return report;
+                switch (report.getContentCase()) {
+                    case PROGRESS -> progress.report(report.getProgress());
+                    case ANNOUNCEMENT -> progress.announce(report.getAnnouncement());
+                    default -> {
+                        return report;
+                    }
                 }
-                progress.accept(report.getProgress());
             }
             throw Status.INTERNAL
                     .withDescription("the operation has ended without a result")

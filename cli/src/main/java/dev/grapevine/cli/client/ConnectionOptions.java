@@ -58,8 +58,7 @@ public final class ConnectionOptions {
     public OperationReport operate(LedgerOperation.Builder wanted) {
         try (Connection connection = caller.open(address)) {
             return output.following(
-                    "waiting for " + address,
-                    progress -> new AdminClient(connection).operate(wanted, progress::report));
+                    "waiting for " + address, progress -> new AdminClient(connection).operateWith(wanted, progress));
         } catch (CommandFailure failure) {
             caller.checked();
             throw failure;

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** The commands that work on ledgers. Values are shown as text if they are printable, else in hexadecimal. */
 @Command(
         name = "ledger",
-        description = "Read, compare, validate and back up ledgers.",
+        description = "Read, compare, validate, back up and repair ledgers.",
         mixinStandardHelpOptions = true,
         subcommands = {
             BackupCommand.class,
@@ -30,7 +30,9 @@ import picocli.CommandLine.Parameters;
             QueryCommand.class,
             RebuildCommand.class,
             ReconcileCommand.class,
-            ReplayCommand.class
+            RepairCommand.class,
+            ReplayCommand.class,
+            VerifyLedgerCommand.class
         })
 public final class LedgerCommand {
     static final String COLLECTION = "Read the data of this collection. Only for its members.";

@@ -6,6 +6,7 @@ import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
 import java.io.ByteArrayInputStream;
@@ -13,6 +14,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -40,6 +42,8 @@ final class BackupWriter implements Closeable {
     /** A backup onto the peer's own disk leaves this much space for the ledgers. */
     private static final long RESERVE_BYTES = 256L << 20;
 
+    private static final String SCRATCH = "check.grapevine-tmp";
+
     private final BackupDirectory backups;
     private final ContentStore content;
     private final Closeable lock;
@@ -50,6 +54,7 @@ final class BackupWriter implements Closeable {
     private final NavigableMap<ChannelId, Long> heights = new TreeMap<>();
     private final List<String> directories = new ArrayList<>();
     private final List<Part> parts = new ArrayList<>();
+    private final Set<String> copiedPaths = new HashSet<>();
     private long copiedBytes;
     private boolean committed;
 
@@ -168,6 +173,7 @@ final class BackupWriter implements Closeable {
     private void copy(Source source, LongConsumer copied) throws IOException {
         Instant modified = Version.of(source).modified();
         long length = 0;
+        copiedPaths.add(source.path());
         try (InputStream file = Files.newInputStream(source.file())) {
             if (source.isImmutable()) {
                 Content stored = content.add(file, copied);
@@ -196,6 +202,30 @@ final class BackupWriter implements Closeable {
                     content.add(new ByteArrayInputStream(bytes), size -> {}).size();
         }
         parts.add(new Part(path, hash, bytes.length, modified));
+    }
+
+    /** Opens the copy of a channel that has been added. Returns its damage, which the original has too; empty if it is intact. */
+    Optional<String> check(ChannelId channel) throws IOException {
+        Manifest sofar = new Manifest(0, "", began, Optional.empty(), heights, directories, parts);
+        Path scratch = scratch();
+        try {
+            return new Verification(backups, sofar).damageOfNew(channel, copiedPaths::contains, scratch, progress);
+        } finally {
+            PrivateFiles.deleteTree(scratch);
+        }
+    }
+
+    /** The peer's own disk may be full, so the check prefers the disk of the backups. It needs symbolic links, which some network drives lack. */
+    private Path scratch() throws IOException {
+        Path scratch = backups.root().resolve(SCRATCH);
+        PrivateFiles.createFolder(scratch);
+        try {
+            Files.createSymbolicLink(scratch.resolve("link"), Path.of("target"));
+            return scratch;
+        } catch (FileSystemException | UnsupportedOperationException e) {
+            PrivateFiles.deleteTree(scratch);
+            return Files.createTempDirectory("grapevine-backup");
+        }
     }
 
     /**
@@ -248,6 +278,7 @@ final class BackupWriter implements Closeable {
 
     private void tidy() {
         try {
+            PrivateFiles.deleteTree(backups.root().resolve(SCRATCH));
             backups.collectGarbage();
         } catch (IOException e) {
             LOG.warn("Cannot delete the files of unfinished backups: {}", Printable.reason(e));

@@ -1,12 +1,14 @@
 package dev.grapevine.ledger.backup;
 
 import dev.grapevine.ledger.backup.BackupWriter.Source;
+import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.RocksLedger;
-import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.DamageMark;
 import dev.grapevine.ledger.rocks.DatabaseCopy;
-import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.DatabaseFiles;
+import dev.grapevine.ledger.rocks.HeightMark;
+import dev.grapevine.ledger.rocks.OpeningCheck;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -29,8 +32,8 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
     /** No channel has this name, and a start deletes every directory of the ledgers that begins with an underscore. */
     private static final String LINKS = "_+backup";
 
-    /** These are RocksDB's lock and its log messages, temporary files, and the height, which is written anew. */
-    private static final Pattern SKIPPED = Pattern.compile("LOCK|LOG.*|.*\\.(new|dbtmp)|trial|height");
+    /** These are RocksDB's lock and its log messages, temporary files, and the options and the height, which are written anew. */
+    private static final Pattern SKIPPED = Pattern.compile("LOCK|LOG.*|.*\\.(new|dbtmp)|trial|height|OPTIONS-.*");
 
     /** The peer's own files beside a database have a few bytes. A large file there is an operator's, and would not fit into memory. */
     private static final int MAX_NOTE_BYTES = 1 << 20;
@@ -54,6 +57,7 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
 
     /** Adds a ledger that is committing blocks. The commits pause only while its files are linked, and it may be closed or reopened after that. */
     void addOpen(RocksLedger ledger) throws IOException {
+        requireIntact(ledger.damage());
         // The notes come first: a note that is older than the database only makes the peer repeat a step.
         addNotes();
         Path links = data.resolve(LEDGERS).resolve(LINKS);
@@ -61,16 +65,30 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
         try {
             requireWritable(ledger);
             PrivateFiles.createFolder(links);
+            HeightMark.Durable noted = new HeightMark(data.resolve(chain(channel))).read();
             long durable = ledger.chain().height();
             long validated =
                     ledger.state().orElseThrow().copyTo(links.resolve("chain")).height();
             requireWritable(ledger);
-            addDatabase(links.resolve("chain"), Math.max(durable, validated));
+            Optional<String> damage = addDatabase(links.resolve("chain"), noted, Math.max(durable, validated));
+            damage.ifPresent(ledger::markDamaged);
+            requireIntact(damage.or(ledger::damage));
+        } catch (LedgerException e) {
+            requireIntact(e.damage());
+            throw e;
         } catch (UncheckedIOException e) {
             throw new IOException(
                     Printable.reason(e.getCause() == null ? e : e.getCause()) + ", so " + e.getMessage(), e);
         } finally {
             PrivateFiles.deleteTree(links);
+        }
+    }
+
+    /** A backup of a damaged ledger would displace a good one. */
+    private void requireIntact(Optional<String> damage) throws IOException {
+        if (damage.isPresent()) {
+            throw new IOException("the ledger of channel " + channel + " is damaged: " + damage.get()
+                    + ". No backup was made, and the earlier ones stay; run 'grapevine ledger repair'");
         }
     }
 
@@ -86,16 +104,17 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
     void addClosed() throws IOException {
         addNotes();
         Path chain = data.resolve(chain(channel));
-        Path current = chain.resolve("CURRENT");
-        if (Files.notExists(current)
-                || !Files.isRegularFile(chain.resolve(Files.readString(current).strip()))) {
-            throw new IOException("the ledger in " + chain + " is damaged: it lacks RocksDB's CURRENT or MANIFEST");
+        HeightMark.Durable noted = new HeightMark(chain).read();
+        requireIntact(new DamageMark(chain).finding());
+        if (DatabaseFiles.manifest(chain).filter(Files::exists).isEmpty()) {
+            requireIntact(Optional.of("it lacks RocksDB's CURRENT or MANIFEST"));
         }
-        byte[] noted = new DurableFile(ChannelFolders.heightMark(chain)).read().orElse(new byte[0]);
-        addDatabase(chain, noted.length == Long.BYTES ? Keys.number(noted) : 0);
+        requireIntact(OpeningCheck.damage(chain, noted));
+        requireIntact(addDatabase(chain, noted, noted.height()));
     }
 
-    private void addDatabase(Path database, long height) throws IOException {
+    /** Returns the damage of the copy; empty if it is intact. */
+    private Optional<String> addDatabase(Path database, HeightMark.Durable noted, long height) throws IOException {
         List<Source> sources = new ArrayList<>();
         for (Path file : BackupDirectory.children(database)) {
             if (isWanted(file)) {
@@ -104,8 +123,9 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
             }
         }
         writer.add("copying channel " + channel, sources);
-        writer.add(LEDGERS + "/" + channel + "/height", Keys.number(height));
+        writer.add(LEDGERS + "/" + channel + "/height", noted.forCopy(height));
         writer.addChannel(channel, height);
+        return writer.check(channel);
     }
 
     /** Adds the small files beside the database, the channel's marks, and the snapshot requests that still wait for their blocks. */

@@ -34,7 +34,7 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
     static final String LIFECYCLE = "lifecycle";
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerBackup.class);
-    private static final String PACKAGES = LIFECYCLE + "/chaincodes";
+    static final String PACKAGES = LIFECYCLE + "/chaincodes";
     private static final String ID = "backup-id";
 
     /** The peer replaces each of these files as a whole. */
@@ -162,6 +162,10 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
         List<Source> packages = new ArrayList<>();
         for (Path file : BackupDirectory.children(data.resolve(PACKAGES))) {
             if (file.toString().endsWith(".tar.gz")) {
+                Optional<String> damage = PackageFiles.damage(file);
+                if (damage.isPresent()) {
+                    throw new IOException(damage.get());
+                }
                 packages.add(Source.whole(PACKAGES + "/" + file.getFileName(), file));
             }
         }

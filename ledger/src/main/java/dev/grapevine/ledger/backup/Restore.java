@@ -3,6 +3,8 @@ package dev.grapevine.ledger.backup;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.DatabaseFiles;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
@@ -58,6 +60,24 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             syncDirectories(target);
             format.replace(number.toByteArray());
         }
+    }
+
+    /** Writes only a channel's database into an empty directory, and checks it. */
+    public void database(ChannelId channel, Path target, Progress progress) throws IOException {
+        ByteProgress copied = new ByteProgress(progress, "restoring backup " + backup.number(), backup.size());
+        String prefix = ChannelBackup.chain(channel) + "/";
+        for (Map.Entry<String, List<Part>> file : files().entrySet()) {
+            if (file.getKey().startsWith(prefix)) {
+                Path restored = target.resolve(file.getKey().substring(prefix.length()));
+                write(file.getValue(), restored, copied);
+                Optional<String> damage = DatabaseFiles.damage(restored, 0);
+                if (damage.isPresent()) {
+                    throw new IOException(
+                            "backup " + backup.number() + " is a copy of a damaged ledger: " + damage.get());
+                }
+            }
+        }
+        ChannelFolders.sync(target);
     }
 
     private static void clearEarlierAttempt(Path target) throws IOException {

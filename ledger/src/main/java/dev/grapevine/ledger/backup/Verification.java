@@ -4,6 +4,7 @@ import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.proto.ChannelId;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Checks a backup without changing it. It first compares every file with its hash. Then it opens each ledger in a temporary directory, where
@@ -43,13 +46,44 @@ public record Verification(BackupDirectory backups, Manifest backup) {
             } catch (LedgerException e) {
                 throw new IOException(
                         "backup " + backup.number() + " matches its hashes, but its ledger fails the check: "
-                                + String.valueOf(e.getMessage()).replaceFirst("; stop the peer.*", ""),
+                                + e.damage().orElse(e.getMessage()),
                         e);
             } finally {
                 PrivateFiles.deleteTree(scratch);
             }
         }
         return ledgers;
+    }
+
+    /**
+     * Checks a channel of a backup that is being written. It reads only the tables that no earlier backup has, and the end of the chain.
+     *
+     * @param isNew whether a path's content was copied by this backup
+     * @return the damage; empty if there is none
+     */
+    Optional<String> damageOfNew(ChannelId channel, Predicate<String> isNew, Path scratch, Progress progress)
+            throws IOException {
+        layOut(channel, scratch);
+        Path database = scratch.resolve(ChannelBackup.chain(channel));
+        for (Path file : BackupDirectory.children(database)) {
+            progress.report("checking the copy of channel " + channel);
+            boolean isChecked = !isNew.test(ChannelBackup.chain(channel) + "/" + file.getFileName());
+            Optional<String> damage = isChecked ? Optional.empty() : DatabaseFiles.damage(file, 0);
+            if (damage.isPresent()) {
+                return damage;
+            }
+        }
+        try (BlockStore store = BlockStore.open(channel, database)) {
+            store.run(open -> open.db().pauseBackgroundWork());
+            Chain unused = new Chain(store);
+            // RocksDB notices a missing file only when it needs the file.
+            return store.use(open -> open.db().getLiveFiles(false)).files.stream()
+                    .filter(name -> ChannelBackup.isTable(name) && Files.notExists(Path.of(database + name)))
+                    .map(name -> name.substring(1) + " is missing")
+                    .findFirst();
+        } catch (LedgerException e) {
+            return Optional.of(e.damage().orElseThrow(() -> e).replace(database + "/", ""));
+        }
     }
 
     private void checkHashes(Progress progress) throws IOException {

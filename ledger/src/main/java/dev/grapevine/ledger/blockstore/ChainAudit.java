@@ -8,12 +8,13 @@ import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
 
 /** Checks stored blocks against each other, against their own hashes and against the indexes. */
-final class ChainAudit {
+public final class ChainAudit {
     private final BlockStore store;
     private long transactions;
     private long bytes;
+    private Tip next = ChainInfo.NONE.tip();
 
-    ChainAudit(BlockStore store) {
+    public ChainAudit(BlockStore store) {
         this.store = store;
     }
 
@@ -39,6 +40,24 @@ final class ChainAudit {
                     "the last configuration block is " + lastConfig + ", but the ledger records " + store.lastConfig());
         }
         return new AuditReport(height - first, transactions, bytes);
+    }
+
+    /**
+     * Checks one block and its link to the block before. Returns the block, unless a pruning has removed one of the two meanwhile.
+     *
+     * @throws LedgerException if anything is wrong
+     */
+    public Optional<Block> check(long number) {
+        Optional<ByteString> previous =
+                number == next.height() ? Optional.of(next.hash()) : store.headerHash(number - 1);
+        Optional<Block> block = store.block(number).map(stored -> store.parse(number, stored));
+        if (previous.isEmpty() || block.isEmpty()) {
+            long missing = block.isEmpty() ? number : number - 1;
+            require(missing < store.base().height(), "block " + missing + " is missing");
+            return Optional.empty();
+        }
+        next = new Tip(number + 1, check(block.get(), number, previous.get()));
+        return block;
     }
 
     private Block load(long number) {

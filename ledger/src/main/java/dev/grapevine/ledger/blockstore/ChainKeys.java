@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
 
 /** The keys and values that the block store writes beside its blocks. */
 public final class ChainKeys {
-    static final byte[] LAST_CONFIG = "last-config".getBytes(StandardCharsets.UTF_8);
+    public static final byte[] LAST_CONFIG = "last-config".getBytes(StandardCharsets.UTF_8);
 
     /** Number of the first block whose transactions were indexed when it was written; earlier ones are indexed when they are validated. */
     static final byte[] INDEXED_FROM = "indexed-from".getBytes(StandardCharsets.UTF_8);
 
     /** Where a chain stood at the snapshot that it began with, or at its last pruned block: the blocks before are not here. */
-    static final byte[] BASE = "base".getBytes(StandardCharsets.UTF_8);
+    public static final byte[] BASE = "base".getBytes(StandardCharsets.UTF_8);
 
     /** Number of the first block whose stored validation codes a rebuild does not take over. */
     public static final byte[] JUDGED_ANEW_FROM = "judged-anew-from".getBytes(StandardCharsets.UTF_8);
@@ -28,7 +28,8 @@ public final class ChainKeys {
     /** The row of {@link TrustedBlocks}. */
     static final byte[] TRUSTED = "trusted-blocks".getBytes(StandardCharsets.UTF_8);
 
-    private static final byte[] REMOVED_BLOCK = "removed-block/".getBytes(StandardCharsets.UTF_8);
+    /** The beginning of the keys of {@link #removedBlock}. */
+    public static final byte[] REMOVED_BLOCK = "removed-block/".getBytes(StandardCharsets.UTF_8);
 
     private ChainKeys() {}
 

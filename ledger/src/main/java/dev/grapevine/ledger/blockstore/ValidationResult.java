@@ -30,7 +30,7 @@ public record ValidationResult(ByteString codes, ByteString commitHash, boolean 
         return ByteString.copyFrom(length).concat(commitHash).concat(codes).toByteArray();
     }
 
-    static ValidationResult parse(byte[] bytes) {
+    public static ValidationResult parse(byte[] bytes) {
         ByteString all = ByteString.copyFrom(bytes);
         int end = 1 + (bytes[0] & (TRUSTED - 1));
         return new ValidationResult(all.substring(end), all.substring(1, end), (bytes[0] & TRUSTED) != 0);

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.chain;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +9,20 @@ import org.jspecify.annotations.Nullable;
 public final class LedgerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final @Nullable String damage;
+
     public LedgerException(String message, @Nullable Throwable cause) {
+        this(message, null, cause);
+    }
+
+    /** Reports damaged files, unless {@code damage} is null. */
+    public LedgerException(String message, @Nullable String damage, @Nullable Throwable cause) {
         super(message, cause);
+        this.damage = damage;
+    }
+
+    /** The damage that was found in the ledger's files, without the remedy; empty if the failure has another cause, such as a full disk. */
+    public Optional<String> damage() {
+        return Optional.ofNullable(damage);
     }
 }

@@ -113,13 +113,19 @@ public final class LedgerDirectory implements AutoCloseable {
      */
     public void create(Snapshot snapshot, ValidationSettings validation) throws IOException {
         ChannelId channel = snapshot.metadata().channel();
-        LastBlock last = snapshot.metadata().last();
-        create(channel, store -> {
-            store.begin(last);
-            ChannelStores stores = ChannelStores.open(channel, store, validation, Meters.NONE, Instant::now);
-            SnapshotLoader.load(snapshot, stores.state(), validation.provider());
-        });
-        LOG.info("Created ledger from a snapshot: channel={} block={}", channel, last.number());
+        create(channel, store -> load(snapshot, store, validation));
+        LOG.info(
+                "Created ledger from a snapshot: channel={} block={}",
+                channel,
+                snapshot.metadata().last().number());
+    }
+
+    /** Fills an empty store with a snapshot. Not durable before a sync. */
+    public static void load(Snapshot snapshot, BlockStore store, ValidationSettings validation) throws IOException {
+        store.begin(snapshot.metadata().last());
+        ChannelStores stores =
+                ChannelStores.open(snapshot.metadata().channel(), store, validation, Meters.NONE, Instant::now);
+        SnapshotLoader.load(snapshot, stores.state(), validation.provider());
     }
 
     /** Puts the beginning of a chain into an empty store. */
@@ -185,11 +191,18 @@ public final class LedgerDirectory implements AutoCloseable {
         if (!contains(channel)) {
             throw new IllegalStateException("there is no ledger of channel " + channel + "; join the channel first");
         }
-        BlockStore store = BlockStore.open(channel, folders.of(channel));
-        RocksLedger ledger =
-                RocksLedger.open(channel, store, validation, snapshots, store::sync, loop, readers, meters);
-        LOG.info("Opened ledger: channel={} height={}", channel, ledger.height());
-        return ledger;
+        try {
+            BlockStore store = BlockStore.open(channel, folders.of(channel));
+            RocksLedger ledger =
+                    RocksLedger.open(channel, store, validation, snapshots, store::sync, loop, readers, meters);
+            LOG.info("Opened ledger: channel={} height={}", channel, ledger.height());
+            return ledger;
+        } catch (LedgerException e) {
+            if (e.damage().isPresent()) {
+                meters.gauge("ledger_damaged", "channel", channel.name()).set(1);
+            }
+            throw e;
+        }
     }
 
     /** Notes that the channel is left: it is not listed as joined any more; its chain stays. Close its ledger first. */
@@ -210,6 +223,11 @@ public final class LedgerDirectory implements AutoCloseable {
     /** Deletes a ledger that is not open, if there is one. A crash leaves either the whole ledger or nothing. */
     public void remove(ChannelId channel) throws IOException {
         folders.remove(channel);
+    }
+
+    /** The directory of a channel's database. */
+    public Path database(ChannelId channel) {
+        return folders.of(channel);
     }
 
     /** Whether a ledger that is not open lacks the first blocks of its chain. */

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.commit;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.ledger.audit.LedgerAudit;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.Tip;
@@ -87,6 +88,8 @@ public final class RocksLedger implements Ledger, AutoCloseable {
                 ? (next, validated) -> store.write(next.block().block())
                 : validation;
         this.committer = new Committer(channel.name(), store, chain, writer, sync, meters, this::report);
+        Meters.Gauge damaged = meters.gauge("ledger_damaged", "channel", channel.name());
+        store.damage().watch(() -> damaged.set(store.damage().finding().isPresent() ? 1 : 0));
         heightGauge.set((double) tip.height());
         validatedHeight.set((double) validatedHeight());
     }
@@ -216,6 +219,22 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     @Override
     public Optional<String> activity() {
         return Optional.of(committer.activity());
+    }
+
+    /** The first damage that a read, a write or an audit has met; empty if none is known. Does not block. */
+    public Optional<String> damage() {
+        return store.damage().finding();
+    }
+
+    /** Records damage that was found in a copy of the ledger's files. */
+    public void markDamaged(String what) {
+        store.markDamaged(what);
+    }
+
+    /** Checks the whole ledger; empty if the ledger does not validate. */
+    public Optional<LedgerAudit> audit() {
+        return Optional.ofNullable(validation)
+                .map(any -> new LedgerAudit(channel, chain, any.current().store()));
     }
 
     /** Whether it has been closed: then nothing can be read any more. */

@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -160,12 +161,15 @@ final class Validation implements BlockWriter {
     ChannelPrivateData privateData(LongSupplier height, Scheduler clock, Executor readers) {
         return privateTables == null
                 ? null
-                : new ChannelPrivateData(
-                        privateTables,
-                        () -> new CurrentState(state, validator.rules().config(), obstacle),
-                        height,
-                        clock,
-                        readers);
+                : new ChannelPrivateData(privateTables, this::current, height, clock, readers);
+    }
+
+    CurrentState current() {
+        return new CurrentState(state, validator.rules().config(), obstacle);
+    }
+
+    PrivateTables privateTables() {
+        return Objects.requireNonNull(privateTables, "the ledger keeps no private data");
     }
 
     /**

@@ -40,16 +40,22 @@ public final class PrivateRows {
         return join(notes(transaction), StateKeys.entry(collection, hash));
     }
 
-    /** The transaction's id in the key of a note. */
-    static ByteString transactionOfNote(byte[] note) {
-        return ByteString.copyFrom(
-                note, 1 + Integer.BYTES, ByteBuffer.wrap(note).getInt(1));
-    }
-
     /** The collection in the key of a note. */
     static Space collectionOfNote(byte[] note) {
         int start = 1 + Integer.BYTES + ByteBuffer.wrap(note).getInt(1);
         return Space.ofQualifiedName(ByteString.copyFrom(note, start, note.length - start - 1 - Sha256.LENGTH));
+    }
+
+    /** Whether some bytes have the form of the key of a note. */
+    static boolean isNote(byte[] key) {
+        int room = key.length - 1 - Integer.BYTES - 1 - Sha256.LENGTH;
+        return room > 0 && Integer.compareUnsigned(ByteBuffer.wrap(key).getInt(1), room) < 0;
+    }
+
+    /** The transaction ID in the key of a note. */
+    static ByteString transactionOfNote(byte[] note) {
+        return ByteString.copyFrom(
+                note, 1 + Integer.BYTES, ByteBuffer.wrap(note).getInt(1));
     }
 
     /** The key of a pushed set's bytes, by the key of its note. */
@@ -124,6 +130,12 @@ public final class PrivateRows {
                 .put(key.asReadOnlyByteBuffer())
                 .put(value.asReadOnlyByteBuffer())
                 .array();
+    }
+
+    /** Whether some bytes have the form of such a row. */
+    static boolean isValue(byte[] row) {
+        return row.length > Integer.BYTES
+                && Integer.compareUnsigned(ByteBuffer.wrap(row).getInt(), row.length - Integer.BYTES) < 0;
     }
 
     /** The plain key of such a row. */

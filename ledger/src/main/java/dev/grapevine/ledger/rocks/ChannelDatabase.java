@@ -2,6 +2,7 @@ package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,12 +19,16 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The open database of one chain. Any thread may read; one thread writes. Closing waits for readers, because reading a closed RocksDB
  * takes the whole process down.
  */
 public abstract class ChannelDatabase implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ChannelDatabase.class);
+
     /** So much must fit the disk before the database is opened anew, besides what is in its logs. */
     private static final int MARGIN = 16 << 20;
 
@@ -38,15 +43,17 @@ public abstract class ChannelDatabase implements AutoCloseable {
     private @Nullable RocksTables tables;
 
     private final HeightMark mark;
+    private final DamageMark damage;
     private final AtomicReference<@Nullable RuntimeException> writeFailure = new AtomicReference<>();
     private volatile Runnable onWriteFailure = () -> {};
     private final AtomicInteger reopenings = new AtomicInteger();
     private boolean closed;
 
-    protected ChannelDatabase(ChannelId channel, Path folder) {
+    protected ChannelDatabase(ChannelId channel, Path folder) throws IOException {
         this.channel = channel;
         this.folder = folder;
-        this.mark = new HeightMark(ChannelFolders.heightMark(folder));
+        this.mark = new HeightMark(folder);
+        this.damage = new DamageMark(folder);
     }
 
     /**
@@ -59,16 +66,25 @@ public abstract class ChannelDatabase implements AutoCloseable {
     protected abstract void opened(boolean upgraded, long noted);
 
     protected final void openTables() throws IOException {
+        HeightMark.Durable noted = mark.read();
+        Optional<String> found = OpeningCheck.damage(folder, noted);
+        if (found.isPresent()) {
+            throw damaged(found.get(), null);
+        }
         try {
             UnsyncedLogs.cut(folder);
             tables = RocksTables.open(folder);
         } catch (RocksDBException e) {
-            throw LedgerFaults.notOpened(channel, folder, e);
+            throw noted(LedgerFaults.notOpened(channel, folder, e));
         }
         try {
-            opened(tables.isUpgraded(), mark.read());
+            long sequence = tables.db().getLatestSequenceNumber();
+            opened(tables.isUpgraded(), noted.height());
+            if (sequence < noted.sequence()) {
+                throw damaged("synced writes are lost: the WAL was damaged, truncated or deleted", null);
+            }
             run(RocksTables::dropObsolete);
-        } catch (IOException | LedgerException e) {
+        } catch (LedgerException e) {
             closeFiles();
             throw e;
         }
@@ -200,7 +216,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
             try {
                 return action.with(tables);
             } catch (RocksDBException e) {
-                throw LedgerFaults.of(channel, folder, e);
+                throw noted(LedgerFaults.of(channel, folder, e));
             }
         }
 
@@ -285,8 +301,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
 
     /** Syncs the log, and notes the height of the chain that is durable then. */
     protected final void sync(long height) {
-        syncLog();
-        writeFiles(open -> mark.write(height));
+        syncLog(height);
         run(RocksTables::shareFiles);
     }
 
@@ -295,10 +310,12 @@ public abstract class ChannelDatabase implements AutoCloseable {
         mark.delete();
     }
 
-    private void syncLog() {
+    private void syncLog(long height) {
         writeFiles(open -> {
+            long sequence = open.db().getLatestSequenceNumber();
             open.db().flushWal(true);
             open.shareMemory();
+            mark.raise(height, sequence, open.db());
         });
     }
 
@@ -309,15 +326,42 @@ public abstract class ChannelDatabase implements AutoCloseable {
     public final Runnable laterSync() {
         int before = reopenings.get();
         return () -> {
-            syncLog();
+            syncLog(0);
             if (reopenings.get() != before) {
                 throw new IllegalStateException("the ledger of channel " + channel + " was reopened during the write");
             }
         };
     }
 
+    /** Records that the database is damaged, and returns the exception to throw. */
     public LedgerException damaged(String what, @Nullable Throwable cause) {
-        return LedgerFaults.damaged(channel, folder, what, cause);
+        return noted(LedgerFaults.damaged(channel, folder, what, cause));
+    }
+
+    private LedgerException noted(LedgerException failure) {
+        failure.damage().ifPresent(this::markDamaged);
+        return failure;
+    }
+
+    /** Records that the database is damaged. */
+    public void markDamaged(String what) {
+        if (damage.set(what)) {
+            LOG.error(
+                    "A ledger is damaged: channel={} directory={} reason={}. Run 'grapevine ledger repair'",
+                    channel,
+                    folder,
+                    Printable.of(what));
+        }
+    }
+
+    /** The record of the damage that any read or write has met. */
+    public DamageMark damage() {
+        return damage;
+    }
+
+    /** The directory of RocksDB's files. */
+    public Path directory() {
+        return folder;
     }
 
     @Override
@@ -326,9 +370,21 @@ public abstract class ChannelDatabase implements AutoCloseable {
         exclusive.lock();
         try {
             closed = true;
+            recordManifest();
             closeFiles();
         } finally {
             exclusive.unlock();
+        }
+    }
+
+    /** The MANIFEST also grows without a sync, with each flush and compaction. */
+    private void recordManifest() {
+        try {
+            if (tables != null) {
+                mark.raise(0, 0, tables.db());
+            }
+        } catch (UncheckedIOException | RocksDBException e) {
+            LOG.debug("Cannot record the size of a MANIFEST: channel={}", channel, e);
         }
     }
 

@@ -45,6 +45,9 @@ public final class ChannelFolders {
         for (Path leftover : folders.children(name -> name.startsWith(UNFINISHED))) {
             delete(leftover);
         }
+        for (Path channel : folders.children(ChannelId::isLegal)) {
+            new Replacement(channel).finish();
+        }
         return folders;
     }
 

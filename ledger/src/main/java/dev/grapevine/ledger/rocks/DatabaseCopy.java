@@ -50,13 +50,13 @@ public final class DatabaseCopy {
         ChannelFolders.sync(Objects.requireNonNull(copy.getParent()));
     }
 
-    /** Tables never change. The index of them grows; the files that name it and the options are small. */
+    /** Tables never change. The index of them grows; the file that names it is small. Nobody reads the options. */
     private static void add(Path file, Path copy, long sizeOfIndex) throws IOException {
         Path target = copy.resolve(file.getFileName());
         String name = file.getFileName().toString();
         if (name.endsWith(".sst") || name.endsWith(".blob")) {
             Files.createLink(target, file);
-        } else {
+        } else if (!name.startsWith("OPTIONS")) {
             copy(file, target, name.startsWith("MANIFEST") ? sizeOfIndex : Files.size(file));
         }
     }

@@ -42,10 +42,17 @@ public final class LedgerFaults {
     }
 
     /** A table that is gone is noticed when RocksDB opens it, which may be long after the database. */
-    private static boolean isDamage(RocksDBException cause) {
+    static boolean isDamage(RocksDBException cause) {
         Status status = cause.getStatus();
         return (status != null && DAMAGE.contains(status.getCode()))
-                || String.valueOf(cause.getMessage()).contains("No such file or directory");
+                || String.valueOf(cause.getMessage()).contains("No such file or directory")
+                || (String.valueOf(cause.getMessage()).contains("While pread")
+                        && isUnreadable(String.valueOf(cause.getMessage())));
+    }
+
+    /** Whether the error of a read means that the disk cannot return the data, or that the file system's own checksum is wrong. */
+    static boolean isUnreadable(String message) {
+        return message.contains("Input/output error") || message.contains("Bad message");
     }
 
     private static String remedy(String message) {
@@ -58,8 +65,8 @@ public final class LedgerFaults {
     static LedgerException damaged(ChannelId channel, Path folder, String what, @Nullable Throwable cause) {
         return new LedgerException(
                 "the ledger of channel " + channel + " in " + folder + " is damaged: " + what
-                        + "; stop the peer, move that directory away and join the channel again: the blocks are"
-                        + " fetched from other peers and the ordering service",
+                        + "; run 'grapevine ledger repair'",
+                what,
                 cause);
     }
 }

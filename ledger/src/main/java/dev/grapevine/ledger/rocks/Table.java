@@ -54,7 +54,7 @@ public enum Table {
         return Arrays.equals(name, OBSOLETE);
     }
 
-    byte[] utf8() {
+    public byte[] utf8() {
         return name.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
  */
 final class UnsyncedLogs {
     /** A log consists of blocks, and these of records: checksum, length, type and content. */
-    private static final int BLOCK = 32 << 10;
+    private static final int BLOCK = LogFile.BLOCK;
 
-    private static final int HEADER = 7;
-    private static final int LENGTH_AT = 4;
-    private static final int TYPE_AT = 6;
+    private static final int HEADER = LogFile.HEADER;
+    private static final int LENGTH_AT = LogFile.LENGTH_AT;
+    private static final int TYPE_AT = LogFile.TYPE_AT;
 
     private UnsyncedLogs() {}
 

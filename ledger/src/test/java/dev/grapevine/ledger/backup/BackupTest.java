@@ -373,9 +373,22 @@ class BackupTest {
             }
         }
 
-        Manifest backup = new PeerBackup(data, ledgers, backups, keep)
-                .ofStopped(Optional.empty(), Progress.NONE)
-                .manifest();
+        assertThatThrownBy(
+                        () -> new PeerBackup(data, ledgers, backups, keep).ofStopped(Optional.empty(), Progress.NONE))
+                .hasMessageContaining("does not match its checksums. No backup was made");
+
+        // Earlier versions copied the files unchecked.
+        ChannelId channel = ledger.channel();
+        Manifest backup;
+        try (BackupWriter writer = BackupWriter.begin(backups, Progress.NONE)) {
+            for (Path file : BackupDirectory.children(data.resolve(ChannelBackup.chain(channel)))) {
+                writer.add(
+                        "copying",
+                        List.of(BackupWriter.Source.whole(data.relativize(file).toString(), file)));
+            }
+            writer.addChannel(channel, ledger.height());
+            backup = writer.commit("0", Optional.empty(), keep).manifest();
+        }
 
         assertThatThrownBy(() -> verify(backup)).hasMessageContaining("matches its hashes, but its ledger fails");
     }

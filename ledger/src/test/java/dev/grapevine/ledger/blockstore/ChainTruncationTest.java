@@ -40,10 +40,12 @@ class ChainTruncationTest {
             if (killed) {
                 new ChainTruncation(store).removeBlocks(1);
                 store.sync();
-                Files.delete(ChannelFolders.heightMark(directory));
             } else {
                 store.truncate(1);
             }
+        }
+        if (killed) {
+            Files.delete(ChannelFolders.heightMark(directory));
         }
 
         try (BlockStore store = BlockStore.open(TestChain.CHANNEL, directory)) {

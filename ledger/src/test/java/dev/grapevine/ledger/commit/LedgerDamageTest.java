@@ -56,7 +56,7 @@ class LedgerDamageTest {
                 .isInstanceOf(LedgerException.class)
                 .hasMessageContaining("channel harbour")
                 .hasMessageContaining("is damaged")
-                .hasMessageContaining("join the channel again");
+                .hasMessageContaining("ledger repair");
     }
 
     @Test
@@ -70,7 +70,7 @@ class LedgerDamageTest {
             assertThatThrownBy(this::open)
                     .isInstanceOf(LedgerException.class)
                     .hasMessageContaining("the last 1 of its 51 blocks are lost")
-                    .hasMessageContaining("join the channel again");
+                    .hasMessageContaining("ledger repair");
         }
     }
 
@@ -104,7 +104,7 @@ class LedgerDamageTest {
         assertThatThrownBy(() -> open().chain().verify())
                 .isInstanceOf(LedgerException.class)
                 .hasMessageContaining("is damaged")
-                .hasMessageContaining("join the channel again");
+                .hasMessageContaining("ledger repair");
     }
 
     @ParameterizedTest

@@ -14,7 +14,8 @@ class LedgerFaultsTest {
     @CsvSource({
         "'While open a file for appending: CURRENT: Too many open files', ulimit -n",
         "'While appending to file: 000004.log: No space left on device', free some space",
-        "'While pread: Input/output error', check the health of its disk",
+        "'While fdatasync: Input/output error', check the health of its disk",
+        "'While pread: Input/output error', ledger repair",
     })
     void nameWhatIsMissingAndWhatToDo(String message, String remedy) {
         LedgerException fault = LedgerFaults.of(new ChannelId("lab"), Path.of("chain"), new RocksDBException(message));

@@ -32,6 +32,9 @@ final class Help {
             Map.entry("ledger_transaction_count", "Transactions that were validated, by validation code."),
             Map.entry("ledger_validated_height", "Number of blocks whose transactions have been validated."),
             Map.entry("ledger_validation_stopped", "1 if this peer has stopped validating the channel, else 0."),
+            Map.entry("ledger_damaged", "1 if damage was found in the channel's ledger and is not repaired, else 0."),
+            Map.entry(
+                    "ledger_verified_timestamp_seconds", "Unix time at which the ledger was last checked for damage."),
             Map.entry("ledger_wal_syncs", "Syncs of the write-ahead log; each may cover several blocks."),
             Map.entry(
                     "ledger_verdict_differences",

@@ -36,7 +36,40 @@ public record ServiceSettings(
         CouchDbSettings couchDb,
         BackupSettings backups,
         RetentionSettings retention,
-        boolean trustsGoPeer) {
+        boolean trustsGoPeer,
+        VerificationSettings verification) {
+    /** For a peer that verifies its ledgers on the default schedule. */
+    public ServiceSettings(
+            Duration authenticationTimeWindow,
+            int endorserConcurrency,
+            int deliverConcurrency,
+            GatewaySettings gateway,
+            boolean discoveryEnabled,
+            boolean orgMembersAllowedAccess,
+            StateDatabase stateDatabase,
+            Optional<Path> snapshots,
+            ChaincodeSettings chaincode,
+            CouchDbSettings couchDb,
+            BackupSettings backups,
+            RetentionSettings retention,
+            boolean trustsGoPeer) {
+        this(
+                authenticationTimeWindow,
+                endorserConcurrency,
+                deliverConcurrency,
+                gateway,
+                discoveryEnabled,
+                orgMembersAllowedAccess,
+                stateDatabase,
+                snapshots,
+                chaincode,
+                couchDb,
+                backups,
+                retention,
+                trustsGoPeer,
+                VerificationSettings.defaults());
+    }
+
     /** For a peer that validates a replaced Go peer's blocks again. */
     public ServiceSettings(
             Duration authenticationTimeWindow,
@@ -147,7 +180,8 @@ public record ServiceSettings(
                 couchDb,
                 backups,
                 retention,
-                trustsGoPeer);
+                trustsGoPeer,
+                verification);
     }
 
     /** The same for a peer that builds and launches chaincode in the given ways. */
@@ -165,7 +199,8 @@ public record ServiceSettings(
                 couchDb,
                 backups,
                 retention,
-                trustsGoPeer);
+                trustsGoPeer,
+                verification);
     }
 
     /** The same for a peer that prunes old blocks. */
@@ -183,7 +218,8 @@ public record ServiceSettings(
                 couchDb,
                 backups,
                 kept,
-                trustsGoPeer);
+                trustsGoPeer,
+                verification);
     }
 
     static ServiceSettings read(Settings settings) {
@@ -200,7 +236,8 @@ public record ServiceSettings(
                 CouchDbSettings.read(settings),
                 BackupSettings.read(settings),
                 RetentionSettings.read(settings),
-                settings.flag("ledger.takeover.trustValidationCodes", false));
+                settings.flag("ledger.takeover.trustValidationCodes", false),
+                VerificationSettings.read(settings));
     }
 
     private static StateDatabase database(Settings settings) {

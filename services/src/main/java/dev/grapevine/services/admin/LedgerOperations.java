@@ -130,6 +130,12 @@ public final class LedgerOperations implements AutoCloseable {
             client.onError(status.withDescription(reason).asRuntimeException());
         }
 
+        @Override
+        public void announce(String text) {
+            log.info("{}", Printable.of(text));
+            client.onNext(OperationReport.newBuilder().setAnnouncement(text).build());
+        }
+
         /** A caller that does not read misses reports, so that they never pile up in memory. */
         @Override
         public void report(String status) {

@@ -50,6 +50,16 @@ public record SeekRequest(ChannelId channel, long first, SeekInfo.SeekContentTyp
                 .build();
     }
 
+    /** Asks for one block, which must be there already. An ordering node without a leader still has its blocks. */
+    public static SeekInfo only(long number) {
+        return SeekInfo.newBuilder()
+                .setStart(position(number))
+                .setStop(position(number))
+                .setBehavior(SeekInfo.SeekBehavior.FAIL_IF_NOT_READY)
+                .setErrorResponse(SeekInfo.SeekErrorResponse.BEST_EFFORT)
+                .build();
+    }
+
     private static SeekPosition position(long number) {
         return SeekPosition.newBuilder()
                 .setSpecified(SeekSpecified.newBuilder().setNumber(number))
@@ -65,6 +75,17 @@ public record SeekRequest(ChannelId channel, long first, SeekInfo.SeekContentTyp
      */
     public CompletableFuture<Envelope> sign(
             SigningIdentity self, Instant now, ByteString nonce, ByteString tlsCertHash) {
+        return sign(channel, seekInfo(), self, now, nonce, tlsCertHash);
+    }
+
+    /** Signs any request for blocks in the same way. */
+    public static CompletableFuture<Envelope> sign(
+            ChannelId channel,
+            SeekInfo seek,
+            SigningIdentity self,
+            Instant now,
+            ByteString nonce,
+            ByteString tlsCertHash) {
         ChannelHeader channelHeader = ChannelHeader.newBuilder()
                 .setType(HeaderType.DELIVER_SEEK_INFO_VALUE)
                 .setTimestamp(Timestamp.newBuilder().setSeconds(now.getEpochSecond()))
@@ -79,7 +100,7 @@ public record SeekRequest(ChannelId channel, long first, SeekInfo.SeekContentTyp
                 .setHeader(Header.newBuilder()
                         .setChannelHeader(channelHeader.toByteString())
                         .setSignatureHeader(signatureHeader.toByteString()))
-                .setData(seekInfo().toByteString())
+                .setData(seek.toByteString())
                 .build()
                 .toByteString();
         return self.signAsync(payload)

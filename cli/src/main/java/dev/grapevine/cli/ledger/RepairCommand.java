@@ -1,0 +1,203 @@
+package dev.grapevine.cli.ledger;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.node.NodeCommand;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.Repairs;
+import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.admin.RepairRequest;
+import dev.grapevine.proto.admin.RepairResult;
+import dev.grapevine.proto.admin.RepairedLedger;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Repairs the damaged ledgers of a running or a stopped peer. */
+@Command(
+        name = "repair",
+        description = {
+            "Repair a peer's damaged ledgers. Intact blocks and private data are kept, damaged ones are fetched from other"
+                    + " nodes, and state and indexes are computed anew. An intact ledger is only checked.",
+            "Only for administrators of its organisation. A damaged channel is closed meanwhile. Interrupting the command"
+                    + " is safe. The exit code is 1 if anything is still damaged or missing."
+        },
+        mixinStandardHelpOptions = true)
+final class RepairCommand implements Callable<Integer> {
+    @Mixin
+    private ConnectionOptions node;
+
+    @Option(
+            names = {"-c", "--channel"},
+            paramLabel = "NAME",
+            description = "The only channel to repair; by default all channels.")
+    private @Nullable String only;
+
+    @Option(
+            names = "--snapshot",
+            paramLabel = "DIR",
+            description =
+                    "Begin with this snapshot, which is an absolute path on the peer, instead of the genesis block.")
+    private @Nullable String snapshot;
+
+    @Option(
+            names = "--backup",
+            paramLabel = "N",
+            arity = "0..1",
+            fallbackValue = "0",
+            description =
+                    "Begin with backup N in the peer's ledger.backups.rootDir instead of the genesis block; by default"
+                            + " with the newest.")
+    private @Nullable Long backup;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            defaultValue = "60",
+            description =
+                    "Stop waiting for other peers' private data after this long without progress (${DEFAULT-VALUE})."
+                            + " The peer keeps asking afterwards.")
+    private int waitSeconds;
+
+    @Option(names = "--stopped", description = "Repair a stopped peer on this machine instead of calling a peer.")
+    private boolean stopped;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "With --stopped: the peer's core.yaml; by default the one in FABRIC_CFG_PATH or the current"
+                    + " directory.")
+    private @Nullable Path config;
+
+    @Override
+    public Integer call() {
+        RepairRequest request = request();
+        RepairResult result = stopped
+                ? ofStopped(request)
+                : node.operate(LedgerOperation.newBuilder().setRepair(request)).getRepair();
+        boolean whole = result.getDamagedPackagesCount() == 0
+                && result.getLedgersList().stream().allMatch(RepairCommand::isWhole);
+        ObjectNode json = Json.object().put("whole", whole);
+        ArrayNode ledgers = json.putArray("ledgers");
+        List<String> lines = new ArrayList<>();
+        for (RepairedLedger ledger : result.getLedgersList()) {
+            ledgers.add(json(ledger));
+            lines.addAll(text(ledger));
+        }
+        result.getDamagedPackagesList().forEach(json.putArray("damaged_packages")::add);
+        lines.addAll(result.getDamagedPackagesList());
+        node.print(json, lines.isEmpty() ? "this peer has no ledgers" : String.join("\n", lines));
+        return whole ? 0 : 1;
+    }
+
+    private RepairRequest request() {
+        if (config != null && !stopped) {
+            throw new WrongUsage("--config needs --stopped; a running peer is selected with --peer");
+        }
+        if ((snapshot != null && backup != null) || (only == null && (snapshot != null || backup != null))) {
+            throw new WrongUsage("give either --snapshot or --backup, together with --channel");
+        }
+        if (waitSeconds < 0 || (backup != null && backup < 0)) {
+            throw new WrongUsage("--wait and --backup must not be negative");
+        }
+        RepairRequest.Builder request = RepairRequest.newBuilder().setWaitSeconds(waitSeconds);
+        Optional.ofNullable(only).ifPresent(request::setChannel);
+        Optional.ofNullable(snapshot).ifPresent(request::setSnapshot);
+        Optional.ofNullable(backup).ifPresent(request::setBackup);
+        return request.build();
+    }
+
+    private RepairResult ofStopped(RepairRequest request) {
+        PeerConfiguration configuration = NodeCommand.configuration(config);
+        return node.output().following("starting", progress -> {
+            try {
+                return Repairs.ofStopped(PeerOptions.of(configuration), request, progress);
+            } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+                throw new CommandFailure(Printable.reason(e));
+            }
+        });
+    }
+
+    private static boolean isWhole(RepairedLedger ledger) {
+        return ledger.getFailure().isEmpty()
+                && ledger.getMissingSets() == 0
+                && ledger.getHeight() >= ledger.getFormerHeight();
+    }
+
+    private List<String> text(RepairedLedger ledger) {
+        String channel = ledger.getChannel();
+        if (!ledger.getFailure().isEmpty()) {
+            return List.of(channel + " is not repaired: " + ledger.getFailure());
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                ledger.getRebuilt()
+                        ? "%s is repaired: it has blocks %d to %d, of which %d were fetched; %d private write sets were kept"
+                                .formatted(
+                                        channel,
+                                        ledger.getFirstBlock(),
+                                        ledger.getHeight() - 1,
+                                        ledger.getFetchedBlocks(),
+                                        ledger.getRestoredSets())
+                        : channel + " is intact");
+        if (ledger.getHeight() < ledger.getFormerHeight()) {
+            lines.add("  blocks %d to %d are missing; the peer endorses nothing until it has them again"
+                    .formatted(ledger.getHeight(), ledger.getFormerHeight() - 1));
+        }
+        if (ledger.getMissingSets() > 0) {
+            lines.add("  " + ledger.getMissingSets() + " private write sets are missing; "
+                    + (stopped ? "the peer asks other members when it runs" : "the peer keeps asking other members")
+                    + ":");
+            ledger.getMissingList()
+                    .forEach(set -> lines.add("    %d:%d\t%s/%s"
+                            .formatted(set.getBlock(), set.getTransaction(), set.getChaincode(), set.getCollection())));
+            if (ledger.getMissingCount() < ledger.getMissingSets()) {
+                lines.add("    and " + (ledger.getMissingSets() - ledger.getMissingCount()) + " more");
+            }
+        }
+        if (ledger.getRebuilt() && isWhole(ledger)) {
+            lines.add("  nothing is lost");
+        }
+        ledger.getKeptList()
+                .forEach(kept -> lines.add("  the damaged files stay in " + kept
+                        + ", where purges do not reach; delete them when you" + " no longer need them"));
+        return lines;
+    }
+
+    private static ObjectNode json(RepairedLedger ledger) {
+        ObjectNode json = Json.object().put("channel", ledger.getChannel());
+        if (!ledger.getFailure().isEmpty()) {
+            return json.put("failure", ledger.getFailure());
+        }
+        json.put("rebuilt", ledger.getRebuilt())
+                .put("first_block", ledger.getFirstBlock())
+                .put("height", ledger.getHeight())
+                .put("missing_blocks", Math.max(0, ledger.getFormerHeight() - ledger.getHeight()))
+                .put("fetched_blocks", ledger.getFetchedBlocks())
+                .put("kept_sets", ledger.getRestoredSets())
+                .put("missing_sets", ledger.getMissingSets());
+        ArrayNode missing = json.putArray("missing");
+        ledger.getMissingList()
+                .forEach(set -> missing.addObject()
+                        .put("block", set.getBlock())
+                        .put("transaction", set.getTransaction())
+                        .put("chaincode", set.getChaincode())
+                        .put("collection", set.getCollection()));
+        ledger.getKeptList().forEach(json.putArray("damaged_files")::add);
+        return json;
+    }
+}

@@ -1,0 +1,158 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.form.Fields;
+import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.SalvagedRows;
+import dev.grapevine.ledger.rocks.StateKeys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.Sha256;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
+
+/**
+ * Brings the private data of a damaged ledger into a new one. The new ledger first validates its blocks without any, and so lists what it
+ * should have. Only that is taken, and only if it matches its hashes, so purged and expired data stays gone.
+ */
+public final class PrivateSalvage {
+    /** A report names this many missing write sets at most. */
+    public static final int MAX_LISTED = 1000;
+
+    private static final byte[] ALL = new byte[0];
+
+    /** A row at a block this far ahead is no write set, but other bytes that a search has mistaken for one. */
+    private static final long IMPLAUSIBLE_BLOCK = 1L << 30;
+
+    private final PrivateTables tables;
+    private final SalvagedRows rows;
+    private final List<SetId> someMissing = new ArrayList<>();
+    private long restored;
+    private long missing;
+
+    /**
+     * The write sets of committed transactions.
+     *
+     * @param someMissing up to {@link #MAX_LISTED} of the missing ones
+     */
+    public record Result(long restored, long missing, List<SetId> someMissing) {}
+
+    public PrivateSalvage(PrivateTables tables, SalvagedRows rows) {
+        this.tables = tables;
+        this.rows = rows;
+    }
+
+    /** Call this before the blocks are validated. A purge in a block that the ledger no longer has must keep its keys out of earlier blocks. */
+    public void keepLaterPurges() {
+        rows.each(Table.PRIVATE_KEYS, ALL, (key, value) -> {
+            if (Arrays.equals(value, PrivateRows.PURGED)
+                    && PrivateRows.placeOfMention(key).block() >= tables.chain.height()) {
+                tables.chain.write((open, batch) -> batch.put(open.of(Table.PRIVATE_KEYS), key, value));
+            }
+        });
+    }
+
+    /** Call this after the blocks are validated. */
+    public Result restore(CurrentState now, Progress progress) {
+        MissingScan scan = new MissingScan(tables, () -> now);
+        while (scan.step()) {
+            progress.report("listing the private data");
+        }
+        tables.chain.run(open -> TableRows.each(open, Table.PRIVATE_MISSING, ALL, (key, note) -> {
+            progress.report("restored " + restored + " private write sets");
+            restore(now, PrivateRows.set(key), MissingNote.parse(note));
+        }));
+        keepSetsOfLaterBlocks(now);
+        keepPushes(now);
+        tables.write(changes -> Erasure.order(changes, tables.now()));
+        return new Result(restored, missing, someMissing);
+    }
+
+    /** A write set has up to three copies: its own row, the row in which it was pushed, and the rows of its values. */
+    private void restore(CurrentState now, SetId id, MissingNote note) {
+        List<byte[]> copies = rows.of(Table.PRIVATE_SETS, PrivateRows.set(id));
+        byte[] pushed = PrivateRows.pushed(PrivateRows.note(note.transaction(), id.collection(), ByteString.EMPTY));
+        rows.each(Table.TRANSIENT, pushed, (key, set) -> copies.add(set));
+        Optional<PrivateSet> whole = copies.stream()
+                .flatMap(copy -> note.expected().match(ByteString.copyFrom(copy)).stream())
+                .findFirst();
+        PrivateSet set = whole.orElseGet(() -> ofValues(id, note));
+        boolean isComplete =
+                whole.isPresent() || note.expected().match(set.bytes()).isPresent();
+        tables.write(changes -> {
+            if (isComplete) {
+                changes.store(id, set, note.expiry());
+            }
+            changes.putValues(id.collection(), set, key -> now.store().get(id.collection(), key));
+        });
+        if (isComplete) {
+            restored++;
+        } else if (missing++ < MAX_LISTED) {
+            someMissing.add(id);
+        }
+    }
+
+    /** Serialises the values that are left of a write set as an endorser does, so that the hash matches if they are all there. */
+    private PrivateSet ofValues(SetId id, MissingNote note) {
+        Map<ByteString, ByteString> writes = new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+        note.expected().writes().forEach((keyHash, valueHash) -> {
+            for (byte[] row : rows.of(Table.PRIVATE_KEYS, StateKeys.entry(id.collection(), keyHash))) {
+                if (PrivateRows.isValue(row)
+                        && Sha256.of(PrivateRows.keyOf(row)).equals(keyHash)
+                        && Sha256.of(PrivateRows.valueOf(row)).equals(valueHash)) {
+                    ByteString write = Fields.serialise(KVWrite.KEY_FIELD_NUMBER, PrivateRows.keyOf(row))
+                            .concat(Fields.serialise(KVWrite.VALUE_FIELD_NUMBER, PrivateRows.valueOf(row)));
+                    writes.put(PrivateRows.keyOf(row), Fields.serialise(KVRWSet.WRITES_FIELD_NUMBER, write));
+                }
+            }
+        });
+        return PrivateSet.read(ByteString.copyFrom(writes.values())).orElse(PrivateSet.EMPTY);
+    }
+
+    /** These wait for their blocks as after a rollback, and are compared with the hashes then. */
+    private void keepSetsOfLaterBlocks(CurrentState now) {
+        rows.each(Table.PRIVATE_SETS, ALL, (key, bytes) -> {
+            long block = key.length > PrivateRows.PLACE_BYTES ? Keys.number(key) : -1;
+            Optional<PrivateSet> set = block >= now.height() && block < IMPLAUSIBLE_BLOCK
+                    ? PrivateSet.read(ByteString.copyFrom(bytes))
+                    : Optional.empty();
+            if (set.isPresent()
+                    && tables.set(PrivateRows.set(key))
+                            .filter(other -> other.size() >= bytes.length)
+                            .isEmpty()) {
+                tables.write(changes -> changes.store(PrivateRows.set(key), set.get(), 0));
+            }
+        });
+    }
+
+    /** Restores the transient store, without the write sets whose transactions are committed. */
+    private void keepPushes(CurrentState now) {
+        rows.each(Table.TRANSIENT, PrivateRows.pushed(PrivateRows.notes()), (key, bytes) -> {
+            ByteString set = ByteString.copyFrom(bytes);
+            if (!PrivateRows.isNote(key) || !ByteString.copyFrom(key).endsWith(Sha256.of(set))) {
+                return;
+            }
+            ByteString transaction = PrivateRows.transactionOfNote(key);
+            if (!now.store().hasTransaction(transaction)) {
+                long height = rows.of(Table.TRANSIENT, PrivateRows.embargo(key)).stream()
+                        .filter(row -> row.length == Long.BYTES)
+                        .mapToLong(Keys::number)
+                        .max()
+                        .orElse(now.height());
+                var push = new PrivateWriteSet(
+                        transaction, PrivateRows.collectionOfNote(key), set, height, Optional.empty());
+                var unused = tables.pushed.add(push, TransientStore.IMPORTED, tables.now(), height);
+            }
+        });
+    }
+}

@@ -1,0 +1,110 @@
+package dev.grapevine.ledger.repair;
+
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.Manifest;
+import dev.grapevine.ledger.backup.Restore;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Progress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** What the new database of a repair contains before the damaged ledger's blocks are added. */
+public sealed interface Beginning {
+    /** The ledger is rebuilt from its genesis block. */
+    Beginning GENESIS = new Genesis();
+
+    /** Says it for an administrator. */
+    String description();
+
+    /** The disk space that it takes. */
+    long bytes() throws IOException;
+
+    /** Fills an empty directory. */
+    void write(ChannelId channel, Path database, ValidationSettings settings, Progress progress) throws IOException;
+
+    /** Reads a snapshot's metadata, and fails if it is of another channel. */
+    static Beginning snapshot(ChannelId channel, Path directory) throws IOException {
+        Snapshot snapshot = Snapshot.open(directory);
+        if (!snapshot.metadata().channel().equals(channel)) {
+            throw new IOException(directory + " is a snapshot of channel "
+                    + snapshot.metadata().channel() + ", not of " + channel);
+        }
+        return new OfSnapshot(snapshot, directory);
+    }
+
+    /** Selects the newest backup of a channel, or the one with a number other than 0. */
+    static Beginning backup(ChannelId channel, BackupDirectory backups, long number) throws IOException {
+        Manifest backup = number == 0 ? backups.newest(Optional.of(channel)) : backups.read(number);
+        if (!backup.heights().containsKey(channel)) {
+            throw new IOException("backup " + number + " does not contain channel " + channel);
+        }
+        return new OfBackup(new Restore(backups, backup.restrictedTo(channel)));
+    }
+
+    /** An empty database. */
+    record Genesis() implements Beginning {
+        @Override
+        public String description() {
+            return "its genesis block";
+        }
+
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public void write(ChannelId channel, Path database, ValidationSettings settings, Progress progress) {
+            // The genesis block is copied like any other.
+        }
+    }
+
+    /** The state in a snapshot, which may be any peer's. */
+    record OfSnapshot(Snapshot snapshot, Path directory) implements Beginning {
+        @Override
+        public String description() {
+            return "the snapshot after block " + snapshot.metadata().last().number()
+                    + ", so without earlier blocks or history";
+        }
+
+        @Override
+        public long bytes() throws IOException {
+            return LedgerRepair.sizeOf(directory);
+        }
+
+        @Override
+        public void write(ChannelId channel, Path database, ValidationSettings settings, Progress progress)
+                throws IOException {
+            progress.report("loading the snapshot");
+            try (BlockStore store = BlockStore.open(channel, database)) {
+                LedgerDirectory.load(snapshot, store, settings);
+                store.sync();
+            }
+        }
+    }
+
+    /** The channel's ledger in a backup. */
+    record OfBackup(Restore restore) implements Beginning {
+        @Override
+        public String description() {
+            return "backup " + restore.backup().number() + " of "
+                    + restore.backup().time();
+        }
+
+        @Override
+        public long bytes() {
+            return restore.backup().size();
+        }
+
+        @Override
+        public void write(ChannelId channel, Path database, ValidationSettings settings, Progress progress)
+                throws IOException {
+            restore.database(channel, database, progress);
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package dev.grapevine.ledger.repair;
+
+import com.google.common.primitives.Bytes;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.blockstore.StoredBlock;
+import dev.grapevine.ledger.blockstore.ValidationResult;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.StateKeys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Progress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.ConfigEnvelope;
+
+/** Appends the blocks of a damaged ledger to a new one, and fetches those that are damaged. Each must continue the hash chain. */
+final class ChainRepair {
+    private static final long BYTES_BETWEEN_SYNCS = 16L << 20;
+
+    private final ChannelId channel;
+    private final Salvage salvage;
+    private final BlockStore store;
+    private final SignatureProvider provider;
+    private final BlockSupply supply;
+    private ByteString lastHash;
+    private Optional<ChannelConfig> inForce = Optional.empty();
+    private Optional<ChannelConfig> newest = Optional.empty();
+    private long fetched;
+
+    /** Continues a store that is empty, or has the content of a snapshot or a backup. */
+    ChainRepair(ChannelId channel, Salvage salvage, BlockStore store, SignatureProvider provider, BlockSupply supply)
+            throws IOException {
+        this.channel = channel;
+        this.salvage = salvage;
+        this.store = store;
+        this.provider = provider;
+        this.supply = supply;
+        Chain beginning = new Chain(store);
+        this.lastHash = beginning.tip().hash();
+        if (beginning.height() > 0) {
+            List<ByteString> own = salvage.hashes(beginning.height() - 1);
+            if (!own.isEmpty() && !own.contains(lastHash)) {
+                throw new IOException("the snapshot or backup belongs to another chain: its block "
+                        + (beginning.height() - 1) + " differs from this ledger's");
+            }
+            Optional<ByteString> block = beginning.configBlock();
+            enforce(
+                    block.isPresent()
+                            ? ofBlock(Block.parseFrom(block.get()))
+                            : ofState(beginning.firstConfiguration()));
+        }
+        for (byte[] row : salvage.rows().of(Table.STATE, Salvage.CONFIGURATION)) {
+            consider(ofState(StateKeys.entry(row).value()));
+        }
+        for (byte[] number : salvage.rows().of(Table.NOTES, ChainKeys.LAST_CONFIG)) {
+            consider(salvage.block(Keys.number(number), StoredBlock::isConfiguration)
+                    .flatMap(this::ofBlock));
+        }
+    }
+
+    private Optional<ChannelConfig> ofBlock(Block block) {
+        return ChannelConfig.ofBlock(block, provider).accepted();
+    }
+
+    private Optional<ChannelConfig> ofState(ByteString envelope) throws InvalidProtocolBufferException {
+        return ChannelConfig.of(channel, ConfigEnvelope.parseFrom(envelope).getConfig(), provider)
+                .accepted();
+    }
+
+    private void enforce(Optional<ChannelConfig> config) {
+        inForce = config.or(() -> inForce);
+        consider(config);
+    }
+
+    private void consider(Optional<ChannelConfig> config) {
+        newest = Stream.concat(newest.stream(), config.stream()).max(Comparator.comparingLong(ChannelConfig::sequence));
+    }
+
+    /** The newest configuration that is known. */
+    Optional<ChannelConfig> configuration() {
+        return newest;
+    }
+
+    /** The number of blocks that came from other nodes. */
+    long fetched() {
+        return fetched;
+    }
+
+    /**
+     * Appends blocks up to a height. The newest blocks may be unobtainable, since they come back like any new block.
+     *
+     * @param needed the height below which a block must not be left out
+     * @throws IOException if such a block is neither intact nor to be had
+     */
+    void extend(long height, long needed, Progress progress) throws IOException {
+        long unsynced = 0;
+        for (long number = store.height(); number < height; number++) {
+            progress.report("copied " + number + " of " + height + " blocks, " + fetched + " of them from other nodes");
+            Block block;
+            try {
+                block = next(number);
+            } catch (UnobtainableException e) {
+                if (number < needed) {
+                    throw e;
+                }
+                progress.announce(String.valueOf(e.getMessage()));
+                break;
+            }
+            append(block);
+            unsynced += block.getSerializedSize();
+            if (unsynced >= BYTES_BETWEEN_SYNCS) {
+                store.sync();
+                unsynced = 0;
+            }
+        }
+        store.sync();
+    }
+
+    private Block next(long number) throws IOException {
+        List<ByteString> known = salvage.hashes(number);
+        Predicate<Block> follows = block -> block.getHeader().getPreviousHash().equals(lastHash);
+        Optional<Block> intact = salvage.block(number, follows);
+        if (intact.isPresent()) {
+            return intact.get();
+        }
+        List<ByteString> expected = new ArrayList<>(known);
+        salvage.block(number + 1, any -> true)
+                .ifPresent(after -> expected.add(after.getHeader().getPreviousHash()));
+        // Nobody signs a genesis block, so only its hash can vouch for it.
+        Predicate<Block> fits = follows.and(block -> block.getHeader().getNumber() == number
+                && block.getHeader().getDataHash().equals(BlockHash.ofData(block))
+                && (expected.isEmpty() ? number > 0 : expected.contains(BlockHash.ofHeader(block.getHeader()))));
+        try {
+            ChannelConfig naming =
+                    newest.orElseThrow(() -> new IOException("no configuration is left that names other nodes"));
+            Block block = supply.fetch(new BlockSupply.Wanted(number, naming, inForce.orElse(naming), fits));
+            fetched++;
+            return block;
+        } catch (IOException e) {
+            throw new UnobtainableException(
+                    "block " + number + " is damaged or lost, and cannot be fetched: " + e.getMessage(), e);
+        }
+    }
+
+    private void append(Block block) {
+        store.write(block);
+        lastHash = BlockHash.ofHeader(block.getHeader());
+        if (StoredBlock.isConfiguration(block)) {
+            enforce(ofBlock(block));
+        }
+        keepGoResult(block.getHeader().getNumber());
+    }
+
+    /** A replaced Go peer's result does not follow from the block. If it was taken on trust, the block's own result is a second copy. */
+    private void keepGoResult(long number) {
+        byte[] key = Bytes.concat(Keys.number(number), lastHash.toByteArray());
+        Stream.concat(
+                        salvage.rows().of(Table.GO_RESULTS, key).stream().map(ValidationResult::parse),
+                        salvage.rows().of(Table.VERDICTS, Keys.number(number)).stream()
+                                .map(ValidationResult::parse)
+                                .filter(ValidationResult::trusted))
+                .findFirst()
+                .map(result -> new ValidationResult(result.codes(), result.commitHash()).toBytes())
+                .ifPresent(row -> store.write((open, batch) -> batch.put(open.of(Table.GO_RESULTS), key, row)));
+    }
+
+    private static final class UnobtainableException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnobtainableException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package dev.grapevine.ledger.repair;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.audit.LedgerAudit;
+import dev.grapevine.ledger.audit.Pace;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.blockstore.ValidationResult;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.commit.OfflineValidation;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.pvtstore.CurrentState;
+import dev.grapevine.ledger.pvtstore.PrivateSalvage;
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.DatabaseFiles;
+import dev.grapevine.ledger.rocks.HeightMark;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Replacement;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.SalvagedRows;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.ledger.store.Savepoint;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Progress;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Repairs a ledger that is not open. It builds a new database beside the damaged one, and puts it in place only when it is complete. So a
+ * repair that fails or is killed changes nothing.
+ *
+ * @param database the damaged ledger's {@code chain} directory
+ * @param settings those of the peer, with its private data
+ */
+public record LedgerRepair(ChannelId channel, Path database, ValidationSettings settings, BlockSupply supply) {
+    /** Other channels need some space to go on committing. */
+    private static final long RESERVE_BYTES = 64L << 20;
+
+    /** A recorded height that is this far above all blocks is damaged itself. */
+    private static final long MAX_LOST_BLOCKS = 1_000_000;
+
+    /**
+     * Checks the ledger, and rebuilds it if it is damaged.
+     *
+     * @param neededHeight the height from which on the caller is going to remove the blocks, so that they need not be fetched
+     * @throws IOException if the ledger cannot be repaired; the message names another way
+     */
+    public RepairOutcome run(Beginning beginning, long neededHeight, Progress progress) throws IOException {
+        replacement().finish();
+        restoreCurrent(progress);
+        List<String> damage;
+        try (BlockStore store = BlockStore.open(channel, database)) {
+            Chain chain = new Chain(store);
+            damage = new LedgerAudit(channel, chain, new RocksStateStore(store)).run(new Pace(0, progress));
+            if (damage.isEmpty()) {
+                return RepairOutcome.intact(chain.first(), chain.height());
+            }
+        } catch (LedgerException e) {
+            damage = List.of(e.damage().orElseThrow(() -> e));
+        }
+        damage.forEach(finding -> progress.announce(channel + " is damaged: " + finding));
+        try {
+            return rebuild(beginning, neededHeight, progress);
+        } finally {
+            replacement().finish();
+        }
+    }
+
+    private Replacement replacement() {
+        return Replacement.of(database);
+    }
+
+    /** CURRENT only names the MANIFEST. If there are two, a crash has left one that may be incomplete, and the wrong one would lose data. */
+    private void restoreCurrent(Progress progress) throws IOException {
+        if (DatabaseFiles.manifest(database).filter(Files::exists).isPresent()) {
+            return;
+        }
+        List<String> manifests;
+        try (Stream<Path> files = Files.list(database)) {
+            manifests = files.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> name.matches(DatabaseFiles.MANIFEST + "\\d+"))
+                    .toList();
+        }
+        if (manifests.size() == 1) {
+            progress.announce(channel + ": writing the file CURRENT anew, which names " + manifests.get(0));
+            new DurableFile(database.resolve(DatabaseFiles.CURRENT))
+                    .replace((manifests.get(0) + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private RepairOutcome rebuild(Beginning beginning, long neededHeight, Progress progress) throws IOException {
+        requireSpace(sizeOf(database) + beginning.bytes());
+        Path fresh = replacement().begin();
+        Path scratch = fresh.resolveSibling("salvage").resolve("chain");
+        PrivateFiles.createFolder(scratch);
+        RepairOutcome outcome;
+        try (BlockStore rows = BlockStore.open(channel, scratch)) {
+            Salvage salvage = Salvage.of(database, rows, progress);
+            if (salvage.lacksFirstBlocks() && beginning.equals(Beginning.GENESIS)) {
+                throw new IOException("the ledger of channel " + channel + " was pruned or began with a snapshot, so"
+                        + " its blocks cannot rebuild it. Run 'grapevine ledger repair -c " + channel
+                        + "' with --backup,"
+                        + " or with --snapshot and a snapshot of any peer. Both keep the intact private data");
+            }
+            long recorded = new HeightMark(database).read().height();
+            long height = recorded > 0 && recorded - salvage.height() < MAX_LOST_BLOCKS ? recorded : salvage.height();
+            progress.announce(channel + " will be rebuilt from " + beginning.description() + " up to height " + height
+                    + ". Intact blocks and private data are copied, damaged blocks are fetched, and state and indexes"
+                    + " are computed anew. The damaged files stay until that has succeeded");
+            beginning.write(channel, fresh, settings, progress);
+            try (BlockStore store = BlockStore.open(channel, fresh)) {
+                ChainRepair blocks = new ChainRepair(channel, salvage, store, settings.provider(), supply);
+                blocks.extend(
+                        Math.max(1, height),
+                        Math.max(1, Math.min(neededHeight, Math.min(height, salvage.height()))),
+                        progress);
+                requireMember(blocks);
+                outcome = validate(store, salvage, Math.max(height, store.height()), blocks.fetched(), progress);
+            }
+        }
+        if (outcome.height() < outcome.formerHeight()) {
+            ChannelFolders.preResetHeight(database).raise(outcome.formerHeight());
+        }
+        replacement().commit();
+        return outcome;
+    }
+
+    /** An offline command may run with a wrong {@code core.yaml}, and would then keep the private data of nobody. */
+    private void requireMember(ChainRepair blocks) throws IOException {
+        MspId own = Objects.requireNonNull(settings.privateData()).organisation();
+        if (blocks.configuration()
+                .flatMap(config -> config.application().organisation(own))
+                .isEmpty()) {
+            throw new IOException("peer.localMspId is " + own + ", which is no organisation of channel " + channel
+                    + "; run the command with the peer's own settings");
+        }
+    }
+
+    /** Computes the state and restores the private data. */
+    private RepairOutcome validate(
+            BlockStore store, Salvage salvage, long formerHeight, long fetched, Progress progress) {
+        keepDecisions(store, salvage.rows());
+        try (OfflineValidation validation = new OfflineValidation(channel, store, settings)) {
+            PrivateSalvage privateData = new PrivateSalvage(validation.privateTables(), salvage.rows());
+            privateData.keepLaterPurges();
+            CurrentState state = validation.run(progress);
+            Optional.ofNullable(state.obstacle()).ifPresent(obstacle -> progress.announce(channel + ": " + obstacle));
+            boolean differs = differs(state.store().savepoint(), salvage.rows(), progress);
+            PrivateSalvage.Result sets = privateData.restore(state, progress);
+            store.writeFiles(RocksTables::flush);
+            return new RepairOutcome(true, store.base().height(), store.height(), formerHeight, fetched, sets, differs);
+        }
+    }
+
+    /** These notes record an operator's rebuild or rollback, so no block brings them back. */
+    private static void keepDecisions(BlockStore store, SalvagedRows rows) {
+        TableRows.Visitor keep =
+                (key, value) -> store.write((open, batch) -> batch.put(open.of(Table.NOTES), key, value));
+        rows.each(Table.NOTES, ChainKeys.JUDGED_ANEW_FROM, keep);
+        rows.each(Table.NOTES, ChainKeys.REMOVED_BLOCK, (key, hash) -> {
+            if (Arrays.compareUnsigned(key, ChainKeys.removedBlock(store.height())) >= 0) {
+                keep.visit(key, hash);
+            }
+        });
+    }
+
+    private boolean differs(Savepoint last, SalvagedRows rows, Progress progress) {
+        List<ByteString> former = rows.of(Table.VERDICTS, Keys.number(last.height() - 1)).stream()
+                .map(row -> ValidationResult.parse(row).commitHash())
+                .toList();
+        boolean differs = !former.isEmpty() && !former.contains(last.commitHash());
+        if (differs) {
+            progress.announce(channel + ": the commit hash of block " + (last.height() - 1) + " differs from the one"
+                    + " before the repair. Check ledger.state.stateDatabase, and run 'grapevine ledger compare'");
+        }
+        return differs;
+    }
+
+    private void requireSpace(long bytes) throws IOException {
+        long free =
+                Files.getFileStore(Objects.requireNonNull(database.getParent())).getUsableSpace();
+        if (free < bytes + RESERVE_BYTES) {
+            throw new IOException("No space left on device: the repair of channel " + channel + " needs "
+                    + ((bytes + RESERVE_BYTES) >> 20) + " MiB beside the damaged files, and " + (free >> 20)
+                    + " MiB are free");
+        }
+    }
+
+    static long sizeOf(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
+        }
+    }
+}

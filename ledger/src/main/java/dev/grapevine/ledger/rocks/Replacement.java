@@ -1,0 +1,90 @@
+package dev.grapevine.ledger.rocks;
+
+import dev.grapevine.proto.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Replaces a channel's database by a new one, so that a crash leaves one of the two. The new database is built in {@code repair}. Renaming
+ * that to {@code repaired} decides the replacement, and {@link #finish} moves it into place. The old database stays in {@code replaced-N}.
+ *
+ * @param directory the channel's directory
+ */
+public record Replacement(Path directory) {
+    private static final String CHAIN = "chain";
+    private static final String REPLACED = "replaced-";
+
+    /** Manages the replacement of the database in a {@code chain} directory. */
+    public static Replacement of(Path database) {
+        return new Replacement(Objects.requireNonNull(database.toAbsolutePath().getParent()));
+    }
+
+    private Path building() {
+        return directory.resolve("repair");
+    }
+
+    private Path decided() {
+        return directory.resolve("repaired");
+    }
+
+    /** Returns an empty directory for the new database. Files that the caller puts beside it are deleted later. */
+    public Path begin() throws IOException {
+        finish();
+        PrivateFiles.createFolder(building().resolve(CHAIN));
+        return building().resolve(CHAIN);
+    }
+
+    /** Puts the new database, which is synced and closed, in the place of the old one. */
+    public void commit() throws IOException {
+        ChannelFolders.sync(building());
+        move(building(), decided());
+        finish();
+    }
+
+    /** Completes a replacement that was decided, and discards one that was not. */
+    public void finish() throws IOException {
+        PrivateFiles.deleteTree(building());
+        Path chain = directory.resolve(CHAIN);
+        if (Files.exists(decided().resolve(CHAIN))) {
+            if (Files.exists(chain, LinkOption.NOFOLLOW_LINKS)) {
+                int number = 1;
+                while (Files.exists(directory.resolve(REPLACED + number), LinkOption.NOFOLLOW_LINKS)) {
+                    number++;
+                }
+                move(chain, directory.resolve(REPLACED + number));
+            }
+            // Both describe the old database.
+            Files.deleteIfExists(ChannelFolders.heightMark(chain));
+            new DamageMark(chain).clear(0);
+            ChannelFolders.sync(directory);
+            move(decided().resolve(CHAIN), chain);
+        }
+        PrivateFiles.deleteTree(decided());
+    }
+
+    private void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        ChannelFolders.sync(directory);
+    }
+
+    /** The damaged databases that repairs have replaced and not deleted. */
+    public List<Path> replaced() throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.filter(path -> String.valueOf(path.getFileName()).matches(REPLACED + "\\d+"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    public void deleteReplaced() throws IOException {
+        for (Path old : replaced()) {
+            PrivateFiles.deleteTree(old);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.grapevine.peer;
+
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.pvtstore.PrivateSalvage;
+import dev.grapevine.ledger.repair.RepairOutcome;
+import dev.grapevine.ledger.rocks.Replacement;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.MissingCollection;
+import dev.grapevine.proto.admin.MissingPrivateData;
+import dev.grapevine.proto.admin.RepairRequest;
+import dev.grapevine.proto.admin.RepairResult;
+import dev.grapevine.proto.admin.RepairedLedger;
+import dev.grapevine.services.ServedChannel;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Repairs the ledgers of a running peer. A damaged channel is closed meanwhile, and the others go on. */
+record PeerRepair(PeerOptions options, LedgerDirectory ledgers, NodeChannels channels, PeerVerification verification) {
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Other members are asked again after so many looks without progress, since gossip may have found them only now. */
+    private static final int LOOKS_PER_REQUEST = 10;
+
+    /** Carries out a request on the calling thread. */
+    RepairResult run(RepairRequest request, Progress progress) throws IOException {
+        return Repairs.each(options, ledgers, request, channel -> {
+            RepairedLedger.Builder ledger = Repairs.describe(channel, repair(channel, request, progress));
+            Optional<RocksLedger> open = find(channel);
+            if (open.isEmpty() && channels.open().unopened().containsKey(channel)) {
+                throw new IOException("its files are intact, but it cannot be opened: "
+                        + channels.open().unopened().get(channel));
+            }
+            if (open.isPresent()
+                    && (ledger.getRebuilt()
+                            || !Replacement.of(ledgers.database(channel))
+                                    .replaced()
+                                    .isEmpty())) {
+                awaitTheRest(open.get(), ledger, TimeUnit.SECONDS.toNanos(request.getWaitSeconds()), progress);
+            }
+            return Repairs.finish(ledgers, channel, ledger);
+        });
+    }
+
+    private Optional<RocksLedger> find(ChannelId channel) {
+        return channels.open().find(channel).map(ServedChannel::ledger);
+    }
+
+    private RepairOutcome repair(ChannelId channel, RepairRequest request, Progress progress) throws IOException {
+        Optional<RocksLedger> open =
+                find(channel).filter(ledger -> ledger.writeFailure().isEmpty());
+        if (open.isPresent() && verification.verify(open.get(), 0, progress).getDamageCount() == 0) {
+            return RepairOutcome.intact(
+                    open.get().chain().first(), open.get().chain().height());
+        }
+        List<String> members = channels.addressesOfPeers(channel);
+        progress.announce(channel + " is closed during its repair; other channels go on");
+        return channels.whileClosed(
+                channel, () -> Repairs.closed(options, ledgers, channel, request, members, progress));
+    }
+
+    /** Waits while gossip brings the newest blocks and the missing private data, and notes what has not come. */
+    private void awaitTheRest(RocksLedger ledger, RepairedLedger.Builder result, long patience, Progress progress) {
+        long formerHeight = Math.max(result.getFormerHeight(), ledger.preResetHeight());
+        long deadline = System.nanoTime() + patience;
+        long least = Long.MAX_VALUE;
+        for (int idle = 0; ; idle++) {
+            MissingPrivateData missing = channels.missingPrivateData(
+                            ledger.channel(), idle % LOOKS_PER_REQUEST == 0, PrivateSalvage.MAX_LISTED)
+                    .join()
+                    .orElseThrow(() -> new IllegalStateException("channel " + ledger.channel() + " was closed"));
+            long sets = missing.getCollectionsList().stream()
+                    .mapToLong(MissingCollection::getSets)
+                    .sum();
+            long height = ledger.chain().height();
+            long blocks = Math.max(0, formerHeight - height);
+            if (sets < least || (height > result.getHeight() && result.getHeight() < formerHeight)) {
+                deadline = System.nanoTime() + patience;
+                idle = 0;
+            }
+            least = Math.min(least, sets);
+            result.setHeight(height)
+                    .setFormerHeight(formerHeight)
+                    .setMissingSets(sets)
+                    .clearMissing()
+                    .addAllMissing(missing.getSetsList());
+            if (sets + blocks == 0 || System.nanoTime() - deadline >= 0) {
+                return;
+            }
+            progress.report(ledger.channel() + ": waiting for " + blocks + " blocks and " + sets
+                    + " private write sets from other nodes");
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.grapevine.peer;
+
+import dev.grapevine.ledger.audit.Pace;
+import dev.grapevine.ledger.backup.PackageFiles;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.peer.config.VerificationSettings;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.VerifiedLedger;
+import dev.grapevine.proto.admin.VerifyRequest;
+import dev.grapevine.proto.admin.VerifyResult;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Looks for damage in a peer's ledgers and packages, at an administrator's request and on the configured schedule. */
+final class PeerVerification {
+    /** How often the schedule is looked at. The first look comes this long after the start, which so has the disk to itself. */
+    static final Duration PERIOD = Duration.ofMinutes(10);
+
+    private static final Logger log = LoggerFactory.getLogger(PeerVerification.class);
+
+    private final ServedChannels channels;
+    private final Path data;
+    private final VerificationSettings settings;
+    private final Meters meters;
+    private final Supplier<Instant> clock;
+    private final Executor control;
+    private final AtomicBoolean running = new AtomicBoolean();
+
+    /** Runs the scheduled checks on {@code control}, whose tasks may wait. */
+    PeerVerification(
+            ServedChannels channels, PeerOptions options, Meters meters, Supplier<Instant> clock, Executor control) {
+        this.channels = channels;
+        this.data = options.node().storage();
+        this.settings = options.services().verification();
+        this.meters = meters;
+        this.clock = clock;
+        this.control = control;
+    }
+
+    /** Carries out a request on the calling thread. */
+    VerifyResult run(VerifyRequest request, Progress progress) throws IOException {
+        long rate = request.hasMebibytesPerSecond() ? request.getMebibytesPerSecond() : settings.mebibytesPerSecond();
+        Predicate<ChannelId> wanted =
+                channel -> !request.hasChannel() || channel.name().equals(request.getChannel());
+        VerifyResult.Builder result = VerifyResult.newBuilder();
+        channels.unopened().forEach((channel, why) -> {
+            if (wanted.test(channel)) {
+                result.addLedgersBuilder().setChannel(channel.name()).addDamage("it cannot be opened: " + why);
+            }
+        });
+        for (ServedChannel channel : channels.all()) {
+            if (wanted.test(channel.id())) {
+                result.addLedgers(verify(channel.ledger(), rate, progress));
+            }
+        }
+        if (request.hasChannel() && result.getLedgersCount() == 0) {
+            throw new IllegalArgumentException("this node is not in channel '" + request.getChannel() + "'");
+        }
+        return result.addAllDamagedPackages(PackageFiles.damageIn(data)).build();
+    }
+
+    /** Checks an open ledger. The rate is in MiB a second, and 0 for no limit. */
+    VerifiedLedger verify(RocksLedger ledger, long rate, Progress progress) throws IOException {
+        long blocks = ledger.chain().height() - ledger.chain().first();
+        Pace pace = new Pace(rate << 20, status -> {
+            if (ledger.isClosed()) {
+                throw new IllegalStateException(ledger.obstacle().orElseThrow());
+            }
+            progress.report(status);
+        });
+        List<String> damage = ledger.audit().orElseThrow().run(pace);
+        log.info(
+                "Verified a ledger: channel={} blocks={} bytesRead={} damage={}",
+                ledger.channel(),
+                blocks,
+                pace.bytes(),
+                damage.isEmpty() ? "none" : damage);
+        record(ledger.channel());
+        return VerifiedLedger.newBuilder()
+                .setChannel(ledger.channel().name())
+                .setBlocks(blocks)
+                .setBytes(pace.bytes())
+                .addAllDamage(damage)
+                .build();
+    }
+
+    /** Starts the checks that are due, unless checks are off or running. Does not block. */
+    void verifyDue() {
+        if (settings.enabled() && !running.getAndSet(true)) {
+            control.execute(() -> {
+                try {
+                    channels.all().forEach(channel -> verifyIfDue(channel.ledger()));
+                } finally {
+                    running.set(false);
+                }
+            });
+        }
+    }
+
+    private void verifyIfDue(RocksLedger ledger) {
+        try {
+            Optional<Instant> last = lastVerified(ledger.channel());
+            last.ifPresent(time -> publish(ledger.channel(), time));
+            // A time in the future comes from a clock that was wrong.
+            if (last.filter(time -> Duration.between(time, clock.get()).abs().compareTo(settings.interval()) < 0)
+                    .isEmpty()) {
+                verify(ledger, settings.mebibytesPerSecond(), Progress.NONE);
+            }
+        } catch (IOException | RuntimeException e) {
+            if (!ledger.isClosed()) {
+                log.warn(
+                        "Cannot verify a ledger; retrying: channel={} reason={}",
+                        ledger.channel(),
+                        Printable.reason(e));
+            }
+        }
+    }
+
+    private DurableFile file(ChannelId channel) {
+        return new DurableFile(data.resolve("ledgers").resolve(channel.name()).resolve("verified"));
+    }
+
+    private Optional<Instant> lastVerified(ChannelId channel) throws IOException {
+        try {
+            return file(channel).read().map(bytes -> Instant.parse(new String(bytes, StandardCharsets.UTF_8).strip()));
+        } catch (DateTimeParseException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    private void record(ChannelId channel) {
+        Instant now = clock.get();
+        publish(channel, now);
+        try {
+            file(channel).replace((now + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            log.warn("Cannot record the time of a verification: channel={} reason={}", channel, Printable.reason(e));
+        }
+    }
+
+    private void publish(ChannelId channel, Instant time) {
+        meters.gauge("ledger_verified_timestamp_seconds", "channel", channel.name())
+                .set((double) time.getEpochSecond());
+    }
+
+    /** The health checks that fail because an open ledger is damaged. */
+    List<FailedCheck> faults() {
+        return channels.all().stream()
+                .flatMap(
+                        channel -> channel.ledger().damage().stream()
+                                .map(
+                                        damage -> new FailedCheck(
+                                                "channel " + channel.id(),
+                                                "has a damaged ledger: " + damage,
+                                                "Run 'grapevine ledger repair', and check the health of the disk. Backups are refused until then.")))
+                .toList();
+    }
+}

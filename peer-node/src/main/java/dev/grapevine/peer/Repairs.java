@@ -1,0 +1,154 @@
+package dev.grapevine.peer;
+
+import dev.grapevine.ledger.backup.PackageFiles;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.repair.Beginning;
+import dev.grapevine.ledger.repair.LedgerRepair;
+import dev.grapevine.ledger.repair.RepairOutcome;
+import dev.grapevine.ledger.rocks.Replacement;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.RepairRequest;
+import dev.grapevine.proto.admin.RepairResult;
+import dev.grapevine.proto.admin.RepairedLedger;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out an administrator's request for a repair. This class has the steps that a running and a stopped peer share. */
+public final class Repairs {
+    private static final Logger log = LoggerFactory.getLogger(Repairs.class);
+
+    private Repairs() {}
+
+    /** Repairs one channel. */
+    interface Step {
+        RepairedLedger repair(ChannelId channel) throws IOException;
+    }
+
+    /**
+     * Repairs the ledgers of a peer that is not running. It fetches blocks, but private data comes only when the peer runs again.
+     *
+     * @throws IOException if the directory is in use
+     */
+    public static RepairResult ofStopped(PeerOptions options, RepairRequest request, Progress progress)
+            throws IOException {
+        AtomicReference<RepairResult> result = new AtomicReference<>(RepairResult.getDefaultInstance());
+        StoppedPeer.change(options, peer -> {
+            LedgerDirectory ledgers = peer.claimLedgers();
+            result.set(each(options, ledgers, request, channel -> {
+                RepairOutcome outcome = closed(options, ledgers, channel, request, List.of(), progress);
+                return finish(ledgers, channel, describe(channel, outcome));
+            }));
+        });
+        return Objects.requireNonNull(result.get());
+    }
+
+    /** A channel that cannot be repaired does not keep the others from it. */
+    static RepairResult each(PeerOptions options, LedgerDirectory ledgers, RepairRequest request, Step step)
+            throws IOException {
+        if (!request.hasChannel() && request.getBeginningCase() != RepairRequest.BeginningCase.BEGINNING_NOT_SET) {
+            throw new IllegalArgumentException("a repair from a snapshot or a backup needs a channel");
+        }
+        List<ChannelId> channels = ledgers.joined().stream()
+                .filter(channel -> !request.hasChannel() || channel.name().equals(request.getChannel()))
+                .toList();
+        if (request.hasChannel() && channels.isEmpty()) {
+            throw new IllegalArgumentException("this peer has no ledger of channel '" + request.getChannel() + "'");
+        }
+        RepairResult.Builder result = RepairResult.newBuilder();
+        for (ChannelId channel : channels) {
+            try {
+                result.addLedgers(step.repair(channel));
+            } catch (IOException | UncheckedIOException | LedgerException e) {
+                log.error("Cannot repair a ledger: channel={} reason={}", channel, Printable.reason(e));
+                result.addLedgersBuilder().setChannel(channel.name()).setFailure(Printable.reason(e));
+            }
+        }
+        return result.addAllDamagedPackages(PackageFiles.damageIn(options.node().storage()))
+                .build();
+    }
+
+    /** Repairs a ledger that is not open. {@code members} are addresses of peers to ask for blocks. */
+    static RepairOutcome closed(
+            PeerOptions options,
+            LedgerDirectory ledgers,
+            ChannelId channel,
+            RepairRequest request,
+            List<String> members,
+            Progress progress)
+            throws IOException {
+        Beginning beginning = switch (request.getBeginningCase()) {
+            case SNAPSHOT -> Beginning.snapshot(channel, Path.of(request.getSnapshot()));
+            case BACKUP ->
+                Beginning.backup(
+                        channel,
+                        options.services()
+                                .backups()
+                                .forPeer(options.node().storage(), ledgers)
+                                .backups(),
+                        request.getBackup());
+            case BEGINNING_NOT_SET -> Beginning.GENESIS;
+        };
+        // The pool is not the peer's own, whose threads the other channels need.
+        ExecutorService workers = Executors.newFixedThreadPool(
+                Runtime.getRuntime().availableProcessors(), task -> new Thread(task, "ledger-repair"));
+        try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
+            return new LedgerRepair(channel, ledgers.database(channel), PeerParts.validation(options, workers), supply)
+                    .run(beginning, Long.MAX_VALUE, progress);
+        } finally {
+            workers.shutdownNow();
+        }
+    }
+
+    static RepairedLedger.Builder describe(ChannelId channel, RepairOutcome outcome) {
+        RepairedLedger.Builder ledger = RepairedLedger.newBuilder()
+                .setChannel(channel.name())
+                .setRebuilt(outcome.rebuilt())
+                .setFirstBlock(outcome.first())
+                .setHeight(outcome.height())
+                .setFormerHeight(outcome.formerHeight())
+                .setFetchedBlocks(outcome.fetchedBlocks())
+                .setRestoredSets(outcome.privateData().restored())
+                .setMissingSets(outcome.privateData().missing());
+        for (SetId set : outcome.privateData().someMissing()) {
+            ledger.addMissingBuilder()
+                    .setChaincode(set.collection().namespace().toStringUtf8())
+                    .setCollection(set.collection().collection().toStringUtf8())
+                    .setBlock(set.block())
+                    .setTransaction(set.place().transaction());
+        }
+        return ledger;
+    }
+
+    /** Deletes the damaged files if nothing is lacking. Otherwise they stay, since an expert may get more out of them. */
+    static RepairedLedger finish(LedgerDirectory ledgers, ChannelId channel, RepairedLedger.Builder ledger)
+            throws IOException {
+        Replacement replacement = Replacement.of(ledgers.database(channel));
+        if (ledger.getMissingSets() == 0 && ledger.getHeight() >= ledger.getFormerHeight()) {
+            replacement.deleteReplaced();
+        }
+        replacement
+                .replaced()
+                .forEach(kept -> ledger.addKept(kept.toAbsolutePath().toString()));
+        log.info(
+                "Repair ended: channel={} rebuilt={} height={} fetchedBlocks={} missingPrivateWriteSets={} kept={}",
+                channel,
+                ledger.getRebuilt(),
+                ledger.getHeight(),
+                ledger.getFetchedBlocks(),
+                ledger.getMissingSets(),
+                ledger.getKeptList());
+        return ledger.build();
+    }
+}
