@@ -18,6 +18,7 @@ import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.bank.faults.Burst;
 import dev.grapevine.bank.faults.ClosedHsmSessions;
 import dev.grapevine.bank.faults.ConfigurationUpdate;
+import dev.grapevine.bank.faults.DamagedFile;
 import dev.grapevine.bank.faults.DyingChaincode;
 import dev.grapevine.bank.faults.ExpiringClientCertificate;
 import dev.grapevine.bank.faults.ExpiringPeerCertificate;
@@ -99,6 +100,7 @@ final class Catalogue {
                 new ExpiringPeerCertificate(),
                 new LaggingPeer(),
                 new Rollback(),
+                new DamagedFile(),
                 new Takeover(),
                 new RepeatedTakeover(),
                 new JoinFromSnapshot(),
