@@ -162,7 +162,7 @@ class FarBehindTest {
                 .startsWith("needs blocks that no peer serves: it is at height 1");
 
         scenario.network().cutOffFromOrdering(List.of());
-        scenario.allBlocksArriveWithin(Duration.ofSeconds(120));
+        scenario.allBlocksArriveWithin(Duration.ofMinutes(2));
         scenario.network().run(Duration.ofSeconds(10));
         assertThat(PeerHealth.judge(ChannelFaults.NONE, watch.facts())).isEmpty();
     }

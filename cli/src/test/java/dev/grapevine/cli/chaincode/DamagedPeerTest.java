@@ -153,9 +153,10 @@ class DamagedPeerTest {
     void survivesDamageToAllOfItsOwnFiles(FileDamage damage) throws IOException {
         assertThat(ledger("verify").exitCode()).isZero();
         peer.running.close();
-        try (Stream<Path> files = Stream.concat(
-                Files.list(peer.storage()), Files.list(peer.storage().resolve("ledgers/lab")))) {
-            for (Path file : files.filter(Files::isRegularFile)
+        try (Stream<Path> ofPeer = Files.list(peer.storage());
+                Stream<Path> ofLedger = Files.list(peer.storage().resolve("ledgers/lab"))) {
+            for (Path file : Stream.concat(ofPeer, ofLedger)
+                    .filter(Files::isRegularFile)
                     .filter(file -> !file.endsWith("backup-id"))
                     .toList()) {
                 damage.apply(file, random);

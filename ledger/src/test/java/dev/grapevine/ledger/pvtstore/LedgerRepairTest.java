@@ -142,12 +142,13 @@ class LedgerRepairTest {
                         Arrays.stream(Table.values()).map(table -> new String(table.utf8(), StandardCharsets.UTF_8)),
                         Stream.of("blob", "log", "MANIFEST", "CURRENT", "OPTIONS", "height"))
                 .toList();
+        List<FileDamage> ways = List.of(FileDamage.values());
         long first = Long.getLong("damage.seed", 0);
         return LongStream.range(first, first + Long.getLong("damage.seeds", 1))
                 .boxed()
                 .flatMap(seed -> kinds.stream()
                         .map(kind -> Arguments.of(
-                                kind, FileDamage.values()[Math.floorMod(seed + kinds.indexOf(kind), 3)], seed)));
+                                kind, ways.get(Math.floorMod(seed + kinds.indexOf(kind), ways.size())), seed)));
     }
 
     @ParameterizedTest(name = "{0} {1}, seed {2}")
