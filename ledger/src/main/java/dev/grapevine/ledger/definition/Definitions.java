@@ -4,13 +4,16 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.proto.cache.DigestCache;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The chaincodes that are defined in the state before a block, under one configuration of the channel. Definitions are read from the state
@@ -32,7 +35,12 @@ public final class Definitions {
     private DigestCache<Boolean> undefined = new DigestCache<>();
 
     public Definitions(WorldState state, ChannelConfig config) {
-        this.stored = StoredDefinitions.in(state);
+        this(state::get, config);
+    }
+
+    /** Reads the definitions through a function, which returns null for a key that does not exist. */
+    public Definitions(BiFunction<Space, ByteString, @Nullable StateEntry> entries, ChannelConfig config) {
+        this.stored = StoredDefinitions.of(entries);
         this.builtIn = new BuiltInPolicies(config);
     }
 

@@ -45,7 +45,11 @@ record StoredDefinitions(BiFunction<Space, ByteString, ByteString> state) {
 
     /** Reads the state as it is. */
     static StoredDefinitions in(WorldState state) {
-        return new StoredDefinitions((space, key) -> valueOf(state.get(space, key)));
+        return of(state::get);
+    }
+
+    static StoredDefinitions of(BiFunction<Space, ByteString, @Nullable StateEntry> entries) {
+        return new StoredDefinitions((space, key) -> valueOf(entries.apply(space, key)));
     }
 
     /** Reads the state as it will be after a block's updates. */

@@ -2,7 +2,6 @@ package dev.grapevine.ledger.pvtstore;
 
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.definition.Definition;
-import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.statedb.RocksStateStore;
@@ -31,7 +30,7 @@ public record CurrentState(
     /** The definition of a collection; empty if there is none, or none that can be read. */
     Optional<Definition.Collection> definition(Space collection) {
         try {
-            return store.betweenCommits(() -> new Definitions(store, config).collection(collection));
+            return store.ofDefinitions(config, definitions -> definitions.collection(collection));
         } catch (UndecidableException e) {
             return Optional.empty();
         }

@@ -50,12 +50,12 @@ public final class ChannelState {
     }
 
     /**
-     * Answers a question about the definitions of chaincodes, all of one moment: no block is committed meanwhile.
+     * Answers a question about the definitions of chaincodes, all of one moment.
      *
      * @param config the configuration in force
      */
     public <T> T ofDefinitions(ChannelConfig config, Function<Definitions, T> question) {
-        return store.betweenCommits(() -> question.apply(new Definitions(store, config)));
+        return store.ofDefinitions(config, question);
     }
 
     /**

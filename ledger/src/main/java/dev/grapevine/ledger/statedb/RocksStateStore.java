@@ -1,8 +1,10 @@
 package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.Keys;
@@ -166,7 +168,21 @@ public final class RocksStateStore implements StateStore {
                 .toList();
     }
 
-    /** Does something between two commits, so that the state is that after a certain block meanwhile. */
+    /** Answers a question about the definitions of chaincodes from one snapshot, so that it neither waits for a commit nor delays one. */
+    public <T> T ofDefinitions(ChannelConfig config, Function<Definitions, T> question) {
+        // The database is held open, because a reopening would end the snapshot.
+        return chain.use(open -> {
+            try (StateSnapshot snapshot = snapshot()) {
+                return question.apply(new Definitions(
+                        (space, key) -> snapshot.entry(space, key).orElse(null), config));
+            }
+        });
+    }
+
+    /**
+     * Does something between two commits, so that the state is that after a certain block meanwhile. The next commit waits behind all callers,
+     * so a client's read uses a {@link #snapshot} instead.
+     */
     public <T> T betweenCommits(Supplier<T> action) {
         commits.lock();
         try {

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.pvtstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignaturePolicy;
@@ -194,6 +195,10 @@ final class PrivateDataChannel implements AutoCloseable {
         while (channel.height() <= block) {
             commit(propose(basic()));
         }
+    }
+
+    ChannelConfig config() {
+        return channel.config();
     }
 
     long height() {
