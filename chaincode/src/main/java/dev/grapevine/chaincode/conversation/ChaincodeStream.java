@@ -3,7 +3,6 @@ package dev.grapevine.chaincode.conversation;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Meters;
 import java.util.Map;
@@ -26,6 +25,12 @@ public final class ChaincodeStream {
 
     /** Messages outside of any transaction that a chaincode may send before the next transaction begins. */
     static final int MAX_STRAY_MESSAGES = 10_000;
+
+    /**
+     * The stream is closed when a message of up to this size finds no room. Thousands of concurrent transactions can each have one waiting
+     * before that happens, so clients cannot close the stream of a chaincode that is merely slow.
+     */
+    private static final int SMALL_MESSAGE = 4 << 10;
 
     /** Characters of a chaincode's claimed id that get into messages and the log. */
     private static final int MAX_ID = 300;
@@ -186,7 +191,7 @@ public final class ChaincodeStream {
 
     /** Sends a message of a transaction; returns false if it is large, and the chaincode has not read enough of the earlier ones. */
     boolean offer(ChaincodeMessage message) {
-        if (message.getSerializedSize() > ReadTurns.SMALL_VALUE && !ended.isDone()) {
+        if (message.getSerializedSize() > SMALL_MESSAGE && !ended.isDone()) {
             return wire.offerLarge(message);
         }
         send(message);

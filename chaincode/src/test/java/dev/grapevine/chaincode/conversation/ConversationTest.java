@@ -141,7 +141,7 @@ class ConversationTest {
     void aLargeResponseWithoutRoomFailsOnlyItsTransaction() {
         OfflineEndorser busy = new OfflineEndorser(64 << 20);
         ChaincodeStream stream = busy.deploy("shop", "escc");
-        busy.put(Space.ofPublic("shop"), ByteString.copyFromUtf8("large"), ByteString.copyFrom(new byte[100_000]));
+        busy.put(Space.ofPublic("shop"), ByteString.copyFromUtf8("large"), ByteString.copyFrom(new byte[5_000]));
         busy.hasRoomForLargeMessages = false;
         CompletableFuture<Answer> refused = busy.propose(OfflineEndorser.proposal("shop"));
 
