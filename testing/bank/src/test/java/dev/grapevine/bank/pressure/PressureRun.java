@@ -11,6 +11,7 @@ import dev.grapevine.bank.network.Peer;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.NodeRole;
+import io.grpc.ConnectivityState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,6 +73,8 @@ final class PressureRun implements AutoCloseable {
     /** Has each client make at least one call. The run ends at the first violation, or once the time is over. */
     void run(Duration time) {
         Concurrently.forEach(workers(FIRST_WRITERS), this::writeFirstVersions);
+        // Hundreds of TLS handshakes at once would time out in the test's own busy JVM.
+        connections.forEach(PressureRun::connect);
         report();
         if (!isSound()) {
             return;
@@ -86,6 +89,11 @@ final class PressureRun implements AutoCloseable {
                 }));
         Concurrently.forEach(tasks, Runnable::run);
         report();
+    }
+
+    private static void connect(Client client) {
+        Await.until(
+                "a client is connected", () -> client.connection().channel().getState(true) == ConnectivityState.READY);
     }
 
     private record Worker(int number, SplittableRandom random) {}

@@ -25,11 +25,12 @@ class PressureTest {
     private static final Scale SCALE =
             LONG ? new Scale(20, 10, 7_000_000, 400, 5_000) : new Scale(3, 1, 2_000_000, 4, 4);
 
-    /** The limits are those of Fabric's sample core.yaml. The long form has the optimising compiler, as a real peer does. */
+    /** The limits are those of Fabric's sample core.yaml. The long form has the JVM options and the optimising compiler of a real peer. */
     private static final Map<String, String> VARIABLES = Map.of(
+            "JDK_JAVA_OPTIONS",
+            LONG ? "@../../config/node.options" : "-XX:NewRatio=3",
             "_JAVA_OPTIONS",
-            "-Xmx" + System.getProperty("pressure.heap", "256m") + " -XX:NewRatio=3"
-                    + (LONG ? " -XX:TieredStopAtLevel=4" : ""),
+            "-Xmx" + System.getProperty("pressure.heap", "256m") + (LONG ? " -XX:TieredStopAtLevel=4" : ""),
             "CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE",
             "500",
             "CORE_CHAINCODE_EXECUTETIMEOUT",
