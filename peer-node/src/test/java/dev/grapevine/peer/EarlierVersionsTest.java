@@ -113,9 +113,10 @@ class EarlierVersionsTest {
         }
     }
 
-    @Test
-    void havePrivateDataAndIndexes() throws Exception {
-        RecordedNetwork.unpack("releases/72075693.zip", folder);
+    @ParameterizedTest
+    @ValueSource(strings = {"72075693", "0e6a277f"})
+    void havePrivateDataAndIndexes(String version) throws Exception {
+        RecordedNetwork.unpack("releases/" + version + ".zip", folder);
         PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
         try (resources;
                 GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
