@@ -3,7 +3,6 @@ package dev.grapevine.ledger.backup;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.rocks.ChannelFolders;
-import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
@@ -68,14 +67,12 @@ public record Restore(BackupDirectory backups, Manifest backup) {
         String prefix = ChannelBackup.chain(channel) + "/";
         for (Map.Entry<String, List<Part>> file : files().entrySet()) {
             if (file.getKey().startsWith(prefix)) {
-                Path restored = target.resolve(file.getKey().substring(prefix.length()));
-                write(file.getValue(), restored, copied);
-                Optional<String> damage = DatabaseFiles.damage(restored, 0);
-                if (damage.isPresent()) {
-                    throw new IOException(
-                            "backup " + backup.number() + " is a copy of a damaged ledger: " + damage.get());
-                }
+                write(file.getValue(), target.resolve(file.getKey().substring(prefix.length())), copied);
             }
+        }
+        Optional<String> damage = Verification.damageOfCopy(channel, target, name -> true, progress);
+        if (damage.isPresent()) {
+            throw new IOException("backup " + backup.number() + " is a copy of a damaged ledger: " + damage.get());
         }
         ChannelFolders.sync(target);
     }

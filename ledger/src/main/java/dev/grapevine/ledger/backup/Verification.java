@@ -59,49 +59,79 @@ public record Verification(BackupDirectory backups, Manifest backup) {
      * Checks a channel of a backup that is being written. It reads only the tables that no earlier backup has, and the end of the chain.
      *
      * @param isNew whether a path's content was copied by this backup
-     * @return the damage; empty if there is none
+     * @return the damage of the ledger; empty if there is none
+     * @throws IOException if the copy is damaged only because the files in the backup directory are
      */
     Optional<String> damageOfNew(ChannelId channel, Predicate<String> isNew, Path scratch, Progress progress)
             throws IOException {
         layOut(channel, scratch);
-        Path database = scratch.resolve(ChannelBackup.chain(channel));
-        for (Path file : BackupDirectory.children(database)) {
-            progress.report("checking the copy of channel " + channel);
-            boolean isChecked = !isNew.test(ChannelBackup.chain(channel) + "/" + file.getFileName());
-            Optional<String> damage = isChecked ? Optional.empty() : DatabaseFiles.damage(file, 0);
-            if (damage.isPresent()) {
-                return damage;
-            }
+        Optional<String> damage = damageOfCopy(
+                channel,
+                scratch.resolve(ChannelBackup.chain(channel)),
+                name -> isNew.test(ChannelBackup.chain(channel) + "/" + name),
+                progress);
+        List<String> own = damage.isPresent()
+                ? damagedParts(backup.restrictedTo(channel), "the backup's files", progress)
+                : List.of();
+        if (!own.isEmpty()) {
+            throw new IOException("the backup directory is damaged:" + withRemedy(own));
         }
+        return damage;
+    }
+
+    /**
+     * Opens a copy of a database, and describes its damage. Only the files that the database uses count, because a killed peer leaves
+     * unfinished ones.
+     *
+     * @param isUnchecked whether the file with a name has to be compared with its checksums
+     */
+    static Optional<String> damageOfCopy(
+            ChannelId channel, Path database, Predicate<String> isUnchecked, Progress progress) throws IOException {
         try (BlockStore store = BlockStore.open(channel, database)) {
             store.run(open -> open.db().pauseBackgroundWork());
+            for (String name : store.use(open -> open.db().getLiveFiles(false)).files) {
+                progress.report("checking the copy of channel " + channel);
+                Path file = Path.of(database + name);
+                // RocksDB notices a missing file only when it needs the file.
+                boolean isChecked =
+                        ChannelBackup.isTable(name) && (isUnchecked.test(name.substring(1)) || Files.notExists(file));
+                Optional<String> damage = isChecked ? DatabaseFiles.damage(file, 0) : Optional.empty();
+                if (damage.isPresent()) {
+                    return damage;
+                }
+            }
             Chain unused = new Chain(store);
-            // RocksDB notices a missing file only when it needs the file.
-            return store.use(open -> open.db().getLiveFiles(false)).files.stream()
-                    .filter(name -> ChannelBackup.isTable(name) && Files.notExists(Path.of(database + name)))
-                    .map(name -> name.substring(1) + " is missing")
-                    .findFirst();
+            return Optional.empty();
         } catch (LedgerException e) {
             return Optional.of(e.damage().orElseThrow(() -> e).replace(database + "/", ""));
         }
     }
 
     private void checkHashes(Progress progress) throws IOException {
-        ByteProgress read = new ByteProgress(progress, "reading backup " + backup.number(), backup.size());
+        List<String> damage = damagedParts(backup, "backup " + backup.number(), progress);
+        if (!damage.isEmpty()) {
+            // A newer backup may have displaced this one meanwhile.
+            backups.requirePresent(backup.number());
+            throw new IOException("backup " + backup.number() + " is damaged:" + withRemedy(damage));
+        }
+    }
+
+    private List<String> damagedParts(Manifest manifest, String name, Progress progress) throws IOException {
+        ByteProgress read = new ByteProgress(progress, "reading " + name, manifest.size());
         List<String> damage = new ArrayList<>();
-        for (Part part : backup.parts()) {
+        for (Part part : manifest.parts()) {
             try {
                 backups.content().read(part, OutputStream.nullOutputStream(), read);
             } catch (ContentStore.DamagedException e) {
                 damage.add(String.valueOf(e.getMessage()));
             }
         }
-        if (!damage.isEmpty()) {
-            // A newer backup may have displaced this one meanwhile.
-            backups.requirePresent(backup.number());
-            throw new IOException("backup " + backup.number() + " is damaged:\n  " + String.join("\n  ", damage)
-                    + "\nDelete these files and make a new backup, which then copies them again");
-        }
+        return damage;
+    }
+
+    private static String withRemedy(List<String> damage) {
+        return "\n  " + String.join("\n  ", damage)
+                + "\nDelete these files and make a new backup, which then copies them again";
     }
 
     private void layOut(ChannelId channel, Path scratch) throws IOException {
