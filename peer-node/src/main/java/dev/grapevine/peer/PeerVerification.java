@@ -23,6 +23,8 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -44,6 +46,9 @@ final class PeerVerification {
     private final Supplier<Instant> clock;
     private final Executor control;
     private final AtomicBoolean running = new AtomicBoolean();
+
+    /** The channels whose last check has found damage. */
+    private final Set<ChannelId> confirmed = ConcurrentHashMap.newKeySet();
 
     /** Runs the scheduled checks on {@code control}, whose tasks may wait. */
     PeerVerification(
@@ -94,6 +99,11 @@ final class PeerVerification {
                 blocks,
                 pace.bytes(),
                 damage.isEmpty() ? "none" : damage);
+        if (damage.isEmpty()) {
+            confirmed.remove(ledger.channel());
+        } else {
+            confirmed.add(ledger.channel());
+        }
         record(ledger.channel());
         return VerifiedLedger.newBuilder()
                 .setChannel(ledger.channel().name())
@@ -120,9 +130,13 @@ final class PeerVerification {
         try {
             Optional<Instant> last = lastVerified(ledger.channel());
             last.ifPresent(time -> publish(ledger.channel(), time));
+            // A read may have met only a passing fault, which must not keep the peer unhealthy for a whole interval.
+            boolean isSuspected = ledger.damage().isPresent() && !confirmed.contains(ledger.channel());
             // A time in the future comes from a clock that was wrong.
-            if (last.filter(time -> Duration.between(time, clock.get()).abs().compareTo(settings.interval()) < 0)
-                    .isEmpty()) {
+            if (isSuspected
+                    || last.filter(time ->
+                                    Duration.between(time, clock.get()).abs().compareTo(settings.interval()) < 0)
+                            .isEmpty()) {
                 verify(ledger, settings.mebibytesPerSecond(), Progress.NONE);
             }
         } catch (IOException | RuntimeException e) {

@@ -26,6 +26,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.services.ServedChannel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -93,7 +94,16 @@ class EarlierVersionsTest {
                     .value();
 
             eventually(() -> assertThat(commitHash(peer, channel, height)).hasSize(64));
+            assertIntact(peer);
         }
+    }
+
+    private static void assertIntact(GossipPeer peer) throws IOException {
+        VerifyRequest unlimited =
+                VerifyRequest.newBuilder().setMebibytesPerSecond(0).build();
+        assertThat(peer.parts().verification().run(unlimited, Progress.NONE).getLedgersList())
+                .isNotEmpty()
+                .allSatisfy(ledger -> assertThat(ledger.getDamageList()).isEmpty());
     }
 
     @Test
@@ -150,6 +160,7 @@ class EarlierVersionsTest {
             assertThat(ledger.history("notes", "large", 10).join())
                     .map(change -> change.value().size())
                     .containsExactly(3000);
+            assertIntact(peer);
         }
     }
 
@@ -177,6 +188,7 @@ class EarlierVersionsTest {
             assertThat(ledger.history("notes", "a", 10).join())
                     .map(change -> change.value().toStringUtf8())
                     .containsExactly("{\"n\":2}", "{\"n\":1}");
+            assertIntact(peer);
         }
     }
 
