@@ -121,6 +121,7 @@ public final class Repairs {
                 .setFetchedBlocks(outcome.fetchedBlocks())
                 .setRestoredSets(outcome.privateData().restored())
                 .setMissingSets(outcome.privateData().missing());
+        outcome.deviation().ifPresent(how -> ledger.setFailure("its files are replaced, but " + how));
         for (SetId set : outcome.privateData().someMissing()) {
             ledger.addMissingBuilder()
                     .setChaincode(set.collection().namespace().toStringUtf8())
@@ -135,7 +136,9 @@ public final class Repairs {
     static RepairedLedger finish(LedgerDirectory ledgers, ChannelId channel, RepairedLedger.Builder ledger)
             throws IOException {
         Replacement replacement = Replacement.of(ledgers.database(channel));
-        if (ledger.getMissingSets() == 0 && ledger.getHeight() >= ledger.getFormerHeight()) {
+        if (ledger.getFailure().isEmpty()
+                && ledger.getMissingSets() == 0
+                && ledger.getHeight() >= ledger.getFormerHeight()) {
             replacement.deleteReplaced();
         }
         replacement

@@ -196,6 +196,8 @@ public final class StoppedPeer {
     private RepairOutcome repair(ChannelId channel, long neededHeight) throws IOException {
         RepairOutcome outcome = new LedgerRepair(channel, ledgers.database(channel), repairing, BlockSupply.NONE)
                 .run(Beginning.GENESIS, neededHeight, Progress.announcing(LOG::warn));
+        outcome.deviation()
+                .ifPresent(how -> LOG.warn("A repair has changed the results: channel={} reason={}", channel, how));
         Repairs.finish(ledgers, channel, Repairs.describe(channel, outcome));
         return outcome;
     }

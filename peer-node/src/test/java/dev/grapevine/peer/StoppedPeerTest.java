@@ -11,9 +11,13 @@ import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.audit.Pace;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.rocks.ChannelMarks;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.PreResetHeight;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
@@ -22,6 +26,9 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.admin.RepairRequest;
+import dev.grapevine.proto.admin.RepairedLedger;
 import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.TestProposal;
@@ -150,6 +157,45 @@ class StoppedPeerTest {
             assertThat(schedule.faults()).singleElement().asString().contains("channel lab", ".sst is missing");
             assertThat(meters.scrape()).contains("ledger_verified_timestamp_seconds{channel=\"other\"}");
         }
+    }
+
+    @Test
+    void aPassingFaultIsForgottenAtTheNextLookWhileRealDamageIsCheckedOnlyOnce() throws IOException {
+        takeOverAndFlush();
+        try (GossipPeer peer = start()) {
+            PeerVerification schedule = new PeerVerification(
+                    peer.parts().channels().open(), options(), meters, Instant::now, Runnable::run);
+            Files.delete(file(LAB, "history"));
+            ledger(peer, LAB).markDamaged("a table is missing");
+            ledger(peer, OTHER).markDamaged("Input/output error");
+
+            schedule.verifyDue();
+            assertThat(schedule.faults()).singleElement().asString().contains("channel lab");
+
+            Path verified = data.resolve("ledgers/lab/verified");
+            String first = Files.readString(verified);
+            schedule.verifyDue();
+            assertThat(verified).hasContent(first);
+        }
+    }
+
+    @Test
+    void aRepairWithOtherResultsFailsAndKeepsTheDamagedFiles() throws IOException {
+        takeOverAndFlush();
+        try (BlockStore store = BlockStore.open(LAB, data.resolve("ledgers/lab/chain"))) {
+            byte[] last = Keys.number(store.height() - 1);
+            byte[] other = new ValidationResult(ByteString.EMPTY, Sha256.of(ByteString.EMPTY)).toBytes();
+            store.write((open, batch) -> batch.put(open.of(Table.VERDICTS), last, other));
+            store.run(open -> open.db().compactRange(open.of(Table.VERDICTS)));
+        }
+        Files.delete(file(LAB, "state"));
+
+        RepairedLedger repaired = Repairs.ofStopped(
+                        options(), RepairRequest.newBuilder().setChannel("lab").build(), Progress.NONE)
+                .getLedgers(0);
+
+        assertThat(repaired.getFailure()).contains("the commit hash of block", "differs");
+        assertThat(repaired.getKeptList()).hasSize(1);
     }
 
     @Test

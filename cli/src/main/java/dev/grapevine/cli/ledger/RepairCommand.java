@@ -97,6 +97,9 @@ final class RepairCommand implements Callable<Integer> {
         for (RepairedLedger ledger : result.getLedgersList()) {
             ledgers.add(json(ledger));
             lines.addAll(text(ledger));
+            ledger.getKeptList()
+                    .forEach(kept -> lines.add("  the damaged files stay in " + kept
+                            + ", where purges do not reach; delete them when you no longer need them"));
         }
         result.getDamagedPackagesList().forEach(json.putArray("damaged_packages")::add);
         lines.addAll(result.getDamagedPackagesList());
@@ -172,14 +175,12 @@ final class RepairCommand implements Callable<Integer> {
         if (ledger.getRebuilt() && isWhole(ledger)) {
             lines.add("  nothing is lost");
         }
-        ledger.getKeptList()
-                .forEach(kept -> lines.add("  the damaged files stay in " + kept
-                        + ", where purges do not reach; delete them when you" + " no longer need them"));
         return lines;
     }
 
     private static ObjectNode json(RepairedLedger ledger) {
         ObjectNode json = Json.object().put("channel", ledger.getChannel());
+        ledger.getKeptList().forEach(json.putArray("damaged_files")::add);
         if (!ledger.getFailure().isEmpty()) {
             return json.put("failure", ledger.getFailure());
         }
@@ -197,7 +198,6 @@ final class RepairCommand implements Callable<Integer> {
                         .put("transaction", set.getTransaction())
                         .put("chaincode", set.getChaincode())
                         .put("collection", set.getCollection()));
-        ledger.getKeptList().forEach(json.putArray("damaged_files")::add);
         return json;
     }
 }

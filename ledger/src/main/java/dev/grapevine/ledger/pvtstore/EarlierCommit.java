@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * and after a rollback another block may take that position, so they count only if they match the hashes in the block.
  */
 final class EarlierCommit {
+    /** The position in its block of a mark that was moved there from a removed block. */
+    static final int END_OF_BLOCK = Integer.MAX_VALUE;
+
     private static final Logger LOG = LoggerFactory.getLogger(EarlierCommit.class);
     private static final byte[] EVERY_ROW = new byte[0];
     /** Takes the place of a removed block's hash once an earlier block is known to differ. */
@@ -141,7 +144,7 @@ final class EarlierCommit {
 
     /** A removed purge has erased its key from the remaining blocks for good, and must spare the new blocks. */
     private void movePurgeMarks() throws RocksDBException {
-        Height endOfCommonBlocks = new Height(number - 1, Integer.MAX_VALUE);
+        Height endOfCommonBlocks = new Height(number - 1, END_OF_BLOCK);
         TableRows.each(changes.open, Table.PRIVATE_KEYS, EVERY_ROW, (key, value) -> {
             if (Arrays.equals(value, PrivateRows.PURGED)
                     && PrivateRows.placeOfMention(key).block() >= number) {

@@ -10,6 +10,7 @@ import dev.grapevine.ledger.rocks.SalvagedRows;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 
@@ -52,11 +54,23 @@ public final class PrivateSalvage {
         this.rows = rows;
     }
 
-    /** Call this before the blocks are validated. A purge in a block that the ledger no longer has must keep its keys out of earlier blocks. */
+    /**
+     * Call this before the blocks are validated. A purge in a block that the ledger no longer has must keep its keys out of earlier blocks. If
+     * the history has changed since, only the moved mark of that purge counts. It comes before the outdated one, since the rows are sorted.
+     */
     public void keepLaterPurges() {
+        AtomicReference<byte[]> lastMoved = new AtomicReference<>(ALL);
         rows.each(Table.PRIVATE_KEYS, ALL, (key, value) -> {
-            if (Arrays.equals(value, PrivateRows.PURGED)
-                    && PrivateRows.placeOfMention(key).block() >= tables.chain.height()) {
+            if (!Arrays.equals(value, PrivateRows.PURGED)) {
+                return;
+            }
+            Height place = PrivateRows.placeOfMention(key);
+            byte[] ofKey = Arrays.copyOf(key, key.length - PrivateRows.PLACE_BYTES);
+            boolean isMoved = place.transaction() == EarlierCommit.END_OF_BLOCK;
+            if (isMoved) {
+                lastMoved.set(ofKey);
+            }
+            if (isMoved || (place.block() >= tables.chain.height() && !Arrays.equals(ofKey, lastMoved.get()))) {
                 tables.chain.write((open, batch) -> batch.put(open.of(Table.PRIVATE_KEYS), key, value));
             }
         });

@@ -18,6 +18,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +67,8 @@ final class ChainRepair {
             consider(ofState(StateKeys.entry(row).value()));
         }
         for (byte[] number : salvage.rows().of(Table.NOTES, ChainKeys.LAST_CONFIG)) {
-            consider(salvage.block(Keys.number(number), StoredBlock::isConfiguration)
+            consider(salvage.copies(Keys.number(number), StoredBlock::isConfiguration)
+                    .fitting()
                     .flatMap(this::ofBlock));
         }
     }
@@ -130,19 +132,23 @@ final class ChainRepair {
     }
 
     private Block next(long number) throws IOException {
-        List<ByteString> known = salvage.hashes(number);
         Predicate<Block> follows = block -> block.getHeader().getPreviousHash().equals(lastHash);
-        Optional<Block> intact = salvage.block(number, follows);
+        Salvage.Copies copies = salvage.copies(number, follows);
+        Optional<Block> intact = copies.fitting().filter(block -> isCurrent(block, copies));
         if (intact.isPresent()) {
             return intact.get();
         }
-        List<ByteString> expected = new ArrayList<>(known);
-        salvage.block(number + 1, any -> true)
-                .ifPresent(after -> expected.add(after.getHeader().getPreviousHash()));
+        List<ByteString> known = new ArrayList<>(salvage.hashes(number));
+        salvage.copies(number + 1, any -> true)
+                .fitting()
+                .ifPresent(after -> known.add(after.getHeader().getPreviousHash()));
+        List<ByteString> removed = salvage.removed(number);
+        boolean isUnknown = known.stream()
+                .allMatch(hash -> removed.contains(hash) || copies.unfit().contains(hash));
         // Nobody signs a genesis block, so only its hash can vouch for it.
         Predicate<Block> fits = follows.and(block -> block.getHeader().getNumber() == number
                 && block.getHeader().getDataHash().equals(BlockHash.ofData(block))
-                && (expected.isEmpty() ? number > 0 : expected.contains(BlockHash.ofHeader(block.getHeader()))));
+                && (isUnknown ? number > 0 : known.contains(BlockHash.ofHeader(block.getHeader()))));
         try {
             ChannelConfig naming =
                     newest.orElseThrow(() -> new IOException("no configuration is left that names other nodes"));
@@ -153,6 +159,19 @@ final class ChainRepair {
             throw new UnobtainableException(
                     "block " + number + " is damaged or lost, and cannot be fetched: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * A block that a rollback has removed continues the chain too. So a copy does not count if it was removed and not stored again, or if the
+     * index names another block of its number that is lost.
+     */
+    private boolean isCurrent(Block block, Salvage.Copies copies) {
+        long number = block.getHeader().getNumber();
+        ByteString hash = BlockHash.ofHeader(block.getHeader());
+        List<ByteString> removed = salvage.removed(number);
+        return (!removed.contains(hash) || Collections.frequency(copies.hashes(), hash) > 1)
+                && salvage.hashes(number).stream()
+                        .allMatch(indexed -> copies.hashes().contains(indexed) || removed.contains(indexed));
     }
 
     private void append(Block block) {

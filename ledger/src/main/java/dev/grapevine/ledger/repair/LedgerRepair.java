@@ -6,7 +6,6 @@ import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainKeys;
-import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.OfflineValidation;
 import dev.grapevine.ledger.commit.ValidationSettings;
@@ -15,7 +14,6 @@ import dev.grapevine.ledger.pvtstore.PrivateSalvage;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.HeightMark;
-import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.SalvagedRows;
@@ -151,17 +149,23 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
 
     /** Computes the state and restores the private data. */
     private RepairOutcome validate(
-            BlockStore store, Salvage salvage, long formerHeight, long fetched, Progress progress) {
+            BlockStore store, Salvage salvage, long formerHeight, long fetched, Progress progress) throws IOException {
         keepDecisions(store, salvage.rows());
         try (OfflineValidation validation = new OfflineValidation(channel, store, settings)) {
             PrivateSalvage privateData = new PrivateSalvage(validation.privateTables(), salvage.rows());
             privateData.keepLaterPurges();
             CurrentState state = validation.run(progress);
             Optional.ofNullable(state.obstacle()).ifPresent(obstacle -> progress.announce(channel + ": " + obstacle));
-            boolean differs = differs(state.store().savepoint(), salvage.rows(), progress);
             PrivateSalvage.Result sets = privateData.restore(state, progress);
             store.writeFiles(RocksTables::flush);
-            return new RepairOutcome(true, store.base().height(), store.height(), formerHeight, fetched, sets, differs);
+            return new RepairOutcome(
+                    true,
+                    store.base().height(),
+                    store.height(),
+                    formerHeight,
+                    fetched,
+                    sets,
+                    deviation(state, salvage));
         }
     }
 
@@ -177,16 +181,27 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
         });
     }
 
-    private boolean differs(Savepoint last, SalvagedRows rows, Progress progress) {
-        List<ByteString> former = rows.of(Table.VERDICTS, Keys.number(last.height() - 1)).stream()
-                .map(row -> ValidationResult.parse(row).commitHash())
-                .toList();
-        boolean differs = !former.isEmpty() && !former.contains(last.commitHash());
-        if (differs) {
-            progress.announce(channel + ": the commit hash of block " + (last.height() - 1) + " differs from the one"
-                    + " before the repair. Check ledger.state.stateDatabase, and run 'grapevine ledger compare'");
+    private static Optional<String> deviation(CurrentState state, Salvage salvage) throws IOException {
+        Savepoint last = state.store().savepoint();
+        if (state.obstacle() != null
+                && !formerResults(state, salvage, last.height()).isEmpty()) {
+            return Optional.of("its validation stops earlier than before the repair, because " + state.obstacle());
         }
-        return differs;
+        List<ByteString> former = formerResults(state, salvage, last.height() - 1);
+        // A snapshot need not have a commit hash.
+        boolean differs = !former.isEmpty()
+                && !last.commitHash().isEmpty()
+                && !former.contains(last.commitHash())
+                && !former.contains(ByteString.EMPTY);
+        return differs
+                ? Optional.of("the commit hash of block " + (last.height() - 1) + " differs from the one before the"
+                        + " repair. Check ledger.state.stateDatabase, and run 'grapevine ledger compare'")
+                : Optional.empty();
+    }
+
+    private static List<ByteString> formerResults(CurrentState state, Salvage salvage, long number) throws IOException {
+        return salvage.commitHashes(
+                number, state.store().chain().headerHash(number).orElse(ByteString.EMPTY));
     }
 
     private void requireSpace(long bytes) throws IOException {

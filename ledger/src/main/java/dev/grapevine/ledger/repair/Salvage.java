@@ -9,6 +9,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.rocks.BlobFile;
 import dev.grapevine.ledger.rocks.FileWindow;
 import dev.grapevine.ledger.rocks.Keys;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -143,22 +145,57 @@ final class Salvage implements RowSink {
                 .toList();
     }
 
-    /** The newest intact copy of a block that passes a test. */
-    Optional<Block> block(long number, Predicate<Block> fits) throws IOException {
+    /** The header hashes of the blocks with a number that a rollback has removed. The same block may have returned since. */
+    List<ByteString> removed(long number) {
+        return rows.of(Table.NOTES, ChainKeys.removedBlock(number)).stream()
+                .map(ByteString::copyFrom)
+                .toList();
+    }
+
+    /** The commit hashes that were stored for the block with a header hash; none if another block has had its number, since they may be that one's. */
+    List<ByteString> commitHashes(long number, ByteString current) throws IOException {
+        return Stream.of(copies(number, any -> true).hashes(), hashes(number), removed(number))
+                        .flatMap(List::stream)
+                        .allMatch(current::equals)
+                ? rows.of(Table.VERDICTS, Keys.number(number)).stream()
+                        .map(row -> ValidationResult.parse(row).commitHash())
+                        .toList()
+                : List.of();
+    }
+
+    /**
+     * The intact copies of a block.
+     *
+     * @param fitting the newest one that has passed the test
+     * @param hashes the header hash of each copy
+     * @param unfit the header hashes of those that have failed the test
+     */
+    record Copies(Optional<Block> fitting, List<ByteString> hashes, Set<ByteString> unfit) {}
+
+    /** Reads all copies of a block. There are several after a rollback, since blob files keep the removed blocks. */
+    Copies copies(long number, Predicate<Block> fits) throws IOException {
         List<byte[]> found = new ArrayList<>();
-        rows.each(Table.BLOCKS, Keys.number(number), (key, row) -> found.add(0, row));
+        rows.each(Table.BLOCKS, Keys.number(number), (key, row) -> found.add(row));
+        Optional<Block> fitting = Optional.empty();
+        List<ByteString> intact = new ArrayList<>();
+        Set<ByteString> unfit = new HashSet<>();
         for (byte[] row : found) {
             boolean searched = row[0] == 1;
             Optional<Block> block = parse(content(row))
                     .filter(copy -> copy.getHeader().getNumber() == number
                             && copy.getHeader().getDataHash().equals(BlockHash.ofData(copy))
-                            && (!searched || hashes(number).contains(BlockHash.ofHeader(copy.getHeader()))))
-                    .filter(fits);
+                            && (!searched || hashes(number).contains(BlockHash.ofHeader(copy.getHeader()))));
             if (block.isPresent()) {
-                return block;
+                ByteString hash = BlockHash.ofHeader(block.get().getHeader());
+                intact.add(hash);
+                if (fits.test(block.get())) {
+                    fitting = block;
+                } else {
+                    unfit.add(hash);
+                }
             }
         }
-        return Optional.empty();
+        return new Copies(fitting, intact, unfit);
     }
 
     private ByteString content(byte[] row) throws IOException {

@@ -65,6 +65,10 @@ public record Replacement(Path directory) {
             ChannelFolders.sync(directory);
             move(decided().resolve(CHAIN), chain);
         }
+        Path height = ChannelFolders.heightMark(decided().resolve(CHAIN));
+        if (Files.exists(height)) {
+            move(height, ChannelFolders.heightMark(chain));
+        }
         PrivateFiles.deleteTree(decided());
     }
 
