@@ -42,6 +42,12 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     /** Bits of a key in its table's filter: one search in a hundred for what is not there goes to the disk. */
     private static final int BITS_OF_FILTER = 10;
 
+    /**
+     * A data block ends before a row that does not fit, even if it is this empty. Otherwise small rows share a block with a following value of
+     * megabytes, which the cache does not keep, and each read of them loads that value. With 100, RocksDB would never end a block early.
+     */
+    private static final int EMPTY_PERCENT_OF_BLOCK = 99;
+
     private final DatabaseMemory memory = DatabaseMemory.ofProcess();
     private final DBOptions options = trackingLogs()
             .setCreateMissingColumnFamilies(true)
@@ -134,6 +140,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     /** Indexes and filters count towards the cache, too: the memory they take does not grow with the state. */
     private BlockBasedTableConfig cached() {
         return new BlockBasedTableConfig()
+                .setBlockSizeDeviation(EMPTY_PERCENT_OF_BLOCK)
                 .setBlockCache(memory.cache())
                 .setCacheIndexAndFilterBlocks(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
