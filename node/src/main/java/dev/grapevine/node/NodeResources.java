@@ -27,6 +27,12 @@ public final class NodeResources implements AutoCloseable {
     /** Longer than a step of a call takes on busy processors, and shorter than a few reads from a slow disk. */
     private static final Duration BRIEF_TASK = Duration.ofMillis(1);
 
+    /** Longer than reading and parsing a large value takes on busy processors. */
+    private static final Duration LONG_TASK = Duration.ofMillis(500);
+
+    /** So many tasks for each processor run at once, not counting the long ones. */
+    private static final int TASKS_OF_PROCESSOR = 3;
+
     private static final int MAX_SERVICE_THREADS = 64;
 
     private final MemoryWatch memory;
@@ -46,10 +52,11 @@ public final class NodeResources implements AutoCloseable {
         this.workers = new ThreadPoolExecutor(
                 workerThreads, workerThreads, IDLE.toSeconds(), TimeUnit.SECONDS, new WorkerQueue(), ofWorkers);
         workers.allowCoreThreadTimeOut(true);
-        this.services = new ServiceThreads(
-                new ServiceThreads.Limits(Runtime.getRuntime().availableProcessors(), BRIEF_TASK, MAX_SERVICE_THREADS),
-                IDLE,
-                ofServices);
+        int processors = Runtime.getRuntime().availableProcessors();
+        List<ServiceThreads.Stage> stages = List.of(
+                new ServiceThreads.Stage(processors, BRIEF_TASK),
+                new ServiceThreads.Stage(TASKS_OF_PROCESSOR * processors, LONG_TASK));
+        this.services = new ServiceThreads(new ServiceThreads.Limits(stages, MAX_SERVICE_THREADS), IDLE, ofServices);
         this.control = Executors.newCachedThreadPool(daemons("grapevine-control"));
     }
 

@@ -3,9 +3,9 @@ package dev.grapevine.node;
 import dev.grapevine.node.health.PoolWatch;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs tasks in the order in which they come, on as few threads as keep the processors busy. Most tasks take microseconds, less than waking a
  * thread for each would. A task that lasts, because it waits for the disk for example, stops counting after a moment, and the next task gets
- * another thread, up to a limit.
+ * another thread. Such tasks may also compute, and dozens of them would starve the threads that commit and that serve the network, so the
+ * number of threads grows in {@linkplain Stage stages}, up to a limit.
  *
  * <p>A task goes to the most recently idle thread, as an unfair {@link SynchronousQueue} hands it over. A fixed thread pool takes its threads in
  * turn: one client would keep all of them alive, and meet each with a cold cache.
@@ -30,16 +31,19 @@ import org.slf4j.LoggerFactory;
 final class ServiceThreads extends AbstractExecutorService {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceThreads.class);
 
-    /** While tasks wait and none comes or ends, the running ones are looked at after so many times {@link Limits#brief}. */
+    /** While tasks wait and none comes or ends, the running ones are looked at after so many times the first stage's age. */
     private static final int LOOK_AFTER = 2;
+
+    /** No task begins while so many running tasks are younger than {@code age}. */
+    record Stage(int tasks, Duration age) {}
 
     /**
      * How many tasks run at once.
      *
-     * @param processors of those that have run for less than {@code brief}
-     * @param all of any
+     * @param stages the youngest first
+     * @param all the limit for tasks of any age
      */
-    record Limits(int processors, Duration brief, int all) {}
+    record Limits(List<Stage> stages, int all) {}
 
     /** A task that has been given a thread. */
     private static final class Turn {
@@ -56,11 +60,10 @@ final class ServiceThreads extends AbstractExecutorService {
     private final ScheduledThreadPoolExecutor timer;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
-    /** The running tasks that are taken to use a processor, the oldest first. */
-    private final Queue<Turn> fresh = new ArrayDeque<>();
+    /** The running tasks, the oldest first. */
+    private final List<Turn> running = new ArrayList<>();
 
     private final AtomicBoolean lacksThreads = new AtomicBoolean();
-    private int running;
     private long finished;
     private boolean isWatched;
     private boolean isShutdown;
@@ -81,7 +84,7 @@ final class ServiceThreads extends AbstractExecutorService {
 
     /** Whether a task would find a thread, at once or within moments. */
     synchronized boolean hasRoom() {
-        return running + waiting.size() < limits.all();
+        return running.size() + waiting.size() < limits.all();
     }
 
     synchronized PoolWatch.Load load(boolean isAtWork) {
@@ -99,21 +102,24 @@ final class ServiceThreads extends AbstractExecutorService {
     /** Takes the first waiting task, if it may begin. */
     private synchronized @Nullable Turn next() {
         Turn next = null;
-        if (!waiting.isEmpty() && running < limits.all() && hasProcessor()) {
+        if (!waiting.isEmpty() && running.size() < limits.all() && hasProcessor()) {
             next = new Turn(waiting.remove());
-            fresh.add(next);
-            running++;
+            running.add(next);
         }
         watch();
         return next;
     }
 
     private boolean hasProcessor() {
-        if (fresh.size() == limits.processors()
-                && System.nanoTime() - fresh.element().begun >= limits.brief().toNanos()) {
-            fresh.remove();
+        for (Stage stage : limits.stages()) {
+            int oldest = running.size() - stage.tasks();
+            if (oldest >= 0
+                    && System.nanoTime() - running.get(oldest).begun
+                            < stage.age().toNanos()) {
+                return false;
+            }
         }
-        return fresh.size() < limits.processors();
+        return true;
     }
 
     /** Gives a turn a thread; false if there is no turn, or no thread can be made. Then the task goes on waiting. */
@@ -137,7 +143,7 @@ final class ServiceThreads extends AbstractExecutorService {
     }
 
     private synchronized void putBack(Turn turn) {
-        end(turn);
+        running.remove(turn);
         waiting.addFirst(turn.task);
         watch();
     }
@@ -156,24 +162,19 @@ final class ServiceThreads extends AbstractExecutorService {
 
     /** The turn that follows on the same thread; null if the thread is not needed. */
     private synchronized @Nullable Turn after(Turn ended) {
-        end(ended);
+        running.remove(ended);
         finished++;
         return next();
     }
 
-    private void end(Turn turn) {
-        fresh.remove(turn);
-        running--;
-    }
-
     /** Looks again in a moment while tasks wait below the limit, since no running task need ever end; and completes a shutdown. */
     private void watch() {
-        if (!isWatched && !waiting.isEmpty() && running < limits.all()) {
+        if (!isWatched && !waiting.isEmpty() && running.size() < limits.all()) {
             isWatched = true;
-            Future<?> unused =
-                    timer.schedule(this::look, LOOK_AFTER * limits.brief().toNanos(), TimeUnit.NANOSECONDS);
+            Future<?> unused = timer.schedule(
+                    this::look, LOOK_AFTER * limits.stages().get(0).age().toNanos(), TimeUnit.NANOSECONDS);
         }
-        if (isShutdown && waiting.isEmpty() && running == 0) {
+        if (isShutdown && waiting.isEmpty() && running.isEmpty()) {
             timer.shutdownNow();
             threads.shutdown();
         }

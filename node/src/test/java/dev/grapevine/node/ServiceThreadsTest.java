@@ -3,6 +3,8 @@ package dev.grapevine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.node.ServiceThreads.Limits;
+import dev.grapevine.node.ServiceThreads.Stage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -23,11 +25,15 @@ class ServiceThreadsTest {
     private final List<Object> seen = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> release = new CompletableFuture<>();
 
-    private ServiceThreads threads(int limit) {
-        return threads(new ServiceThreads.Limits(1, Duration.ofMillis(1), limit), Thread::new);
+    private static Limits limits(int processors, Duration brief, int all) {
+        return new Limits(List.of(new Stage(processors, brief)), all);
     }
 
-    private ServiceThreads threads(ServiceThreads.Limits limits, ThreadFactory factory) {
+    private ServiceThreads threads(int limit) {
+        return threads(limits(1, Duration.ofMillis(1), limit), Thread::new);
+    }
+
+    private ServiceThreads threads(Limits limits, ThreadFactory factory) {
         return new ServiceThreads(limits, Duration.ofSeconds(1), task -> {
             Thread thread = factory.newThread(task);
             thread.setUncaughtExceptionHandler((failed, failure) -> escaped.add(failure));
@@ -73,7 +79,7 @@ class ServiceThreadsTest {
 
     @Test
     void briefTasksShareAThreadForEachProcessor() throws InterruptedException {
-        ServiceThreads threads = threads(new ServiceThreads.Limits(2, Duration.ofHours(1), 64), Thread::new);
+        ServiceThreads threads = threads(limits(2, Duration.ofHours(1), 64), Thread::new);
 
         IntStream.range(0, 100)
                 .forEach(task -> threads.execute(() -> {
@@ -84,6 +90,22 @@ class ServiceThreadsTest {
 
         assertThat(seen).hasSize(100);
         assertThat(Set.copyOf(seen)).hasSize(2);
+    }
+
+    @Test
+    void tasksThatOutlastTheFirstStageShareTheThreadsOfTheSecond() throws InterruptedException {
+        List<Stage> stages = List.of(new Stage(1, Duration.ZERO), new Stage(3, Duration.ofHours(1)));
+        ServiceThreads threads = threads(new Limits(stages, 64), Thread::new);
+
+        IntStream.range(0, 100)
+                .forEach(task -> threads.execute(() -> {
+                    release.join();
+                    seen.add(Thread.currentThread());
+                }));
+        finish(threads);
+
+        assertThat(seen).hasSize(100);
+        assertThat(Set.copyOf(seen)).hasSize(3);
     }
 
     @Test
@@ -101,7 +123,7 @@ class ServiceThreadsTest {
     @Test
     void aThreadThatCannotBeMadeCostsNeitherTaskNorPlace() throws InterruptedException {
         AtomicBoolean shortage = new AtomicBoolean();
-        ServiceThreads threads = threads(new ServiceThreads.Limits(1, Duration.ofMillis(1), 1), task -> {
+        ServiceThreads threads = threads(limits(1, Duration.ofMillis(1), 1), task -> {
             if (shortage.getAndSet(false)) {
                 throw new OutOfMemoryError("unable to create native thread");
             }
