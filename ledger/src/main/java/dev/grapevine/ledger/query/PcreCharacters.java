@@ -60,7 +60,7 @@ final class PcreCharacters {
     private static final Pattern PROPERTY = Pattern.compile("([pP])(?:([A-Z])|\\{(\\^?)(\\w+|L&)})");
     private static final Pattern HEXADECIMAL = Pattern.compile("x(?:\\{(\\p{XDigit}{1,6})}|(\\p{XDigit}{0,2}))");
     private static final Pattern OCTAL = Pattern.compile("[0-7]{1,3}");
-    private static final Pattern DASH_OF_RANGE = Pattern.compile("-(?!]|\\[:|\\\\[dDsSwWhHvVpP])");
+    private static final Pattern DASH_OF_RANGE = Pattern.compile("-(?!(?:\\\\E)*]|\\[:|\\\\[dDsSwWhHvVpP])");
     private static final Pattern QUOTED = Pattern.compile("(.*?)(?:\\\\E|\\z)", Pattern.DOTALL);
 
     private final String pattern;
@@ -69,6 +69,8 @@ final class PcreCharacters {
 
     private final Effort effort;
     private int position;
+    /** Whether the position is in a quoted part of a class. */
+    private boolean quotes;
 
     PcreCharacters(String pattern, boolean onBytes, Effort effort) {
         this.pattern = pattern;
@@ -154,13 +156,26 @@ final class PcreCharacters {
             UnicodeSet escaped = escapedSet();
             return escaped == null ? literal(character(), ignoresCase) : escaped;
         }
-        boolean negated = take('^');
+        boolean negated = !isQuoted() && take('^');
         UnicodeSet members = new UnicodeSet();
         // A closing bracket in the first place is a member.
         do {
             addMember(members, ignoresCase);
-        } while (!take(']'));
+        } while (isQuoted() || !take(']'));
         return within(members, negated);
+    }
+
+    /** Passes over the marks that begin and end a quotation in a class, and returns whether the next character is quoted. */
+    private boolean isQuoted() {
+        while (true) {
+            if (take("\\E")) {
+                quotes = false;
+            } else if (!quotes && take("\\Q")) {
+                quotes = true;
+            } else {
+                return quotes;
+            }
+        }
     }
 
     private UnicodeSet within(UnicodeSet set, boolean negated) {
@@ -169,7 +184,7 @@ final class PcreCharacters {
     }
 
     private void addMember(UnicodeSet members, boolean ignoresCase) {
-        Matcher posix = take(POSIX_CLASS);
+        Matcher posix = isQuoted() ? null : take(POSIX_CLASS);
         if (posix != null) {
             UnicodeSet named = POSIX_CLASSES.get(posix.group(2));
             require(named != null);
@@ -177,20 +192,19 @@ final class PcreCharacters {
             members.addAll(within(
                     ignoresCase && hasCase ? ALPHA : Objects.requireNonNull(named),
                     !posix.group(1).isEmpty()));
-        } else if (take("\\Q")) {
-            quoted().codePoints().forEach(character -> members.addAll(literal(character, ignoresCase)));
         } else {
-            UnicodeSet set = escapedSet();
+            UnicodeSet set = quotes ? null : escapedSet();
             if (set == null) {
                 int first = character();
-                set = range(first, take(DASH_OF_RANGE) == null ? first : character(), ignoresCase);
+                boolean isRange = !isQuoted() && take(DASH_OF_RANGE) != null;
+                set = range(first, isRange ? (isQuoted() ? next() : character()) : first, ignoresCase);
             }
             members.addAll(set);
         }
     }
 
     private int character() {
-        return take('\\') ? escapedCharacter() : next();
+        return !quotes && take('\\') ? escapedCharacter() : next();
     }
 
     /** Parses an escape that stands for a set of characters; returns null if something else comes next. */

@@ -159,6 +159,10 @@ final class PcreTranslator {
             return Translation.assertion("(?>(?<=W)(?!W)|(?<!W)(?=W))".replace("W", WORD), null);
         } else if (source.take("\\B")) {
             return Translation.assertion("(?>(?<=W)(?=W)|(?<!W)(?!W))".replace("W", WORD), null);
+        } else if (source.take("[[:<:]]")) {
+            return Translation.assertion("(?<!W)(?=W)".replace("W", WORD), null);
+        } else if (source.take("[[:>:]]")) {
+            return Translation.assertion("(?<=W)(?!W)".replace("W", WORD), null);
         }
         return null;
     }

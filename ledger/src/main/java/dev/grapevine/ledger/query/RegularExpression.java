@@ -3,6 +3,7 @@ package dev.grapevine.ledger.query;
 import dev.grapevine.ledger.document.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -25,7 +26,7 @@ final class RegularExpression {
     /** RE2/J runs each instruction at most once for a character. So many of them count as one further step. */
     private static final int INSTRUCTIONS_OF_STEP = 8;
 
-    private static final String UNICODE = "(*UTF8)";
+    private static final Pattern UNICODE = Pattern.compile("\\(\\*UTF8?\\)");
 
     /** Java starts a match between the halves of a surrogate pair unless the text of its pattern has such a pair. */
     private static final String WHOLE_CHARACTERS = "(?:" + Character.toString(0x10000) + "){0}";
@@ -52,10 +53,11 @@ final class RegularExpression {
 
     /** @throws QueryException if PCRE refuses the expression, or if it uses a feature of PCRE that both matchers lack */
     static RegularExpression compile(String source, Effort effort) {
-        boolean onBytes = !source.startsWith(UNICODE);
+        Matcher unicode = UNICODE.matcher(source);
+        boolean onBytes = !unicode.lookingAt();
         try {
             PcreTranslator.require(source.length() <= MAX_LENGTH);
-            String pattern = onBytes ? bytesOf(source) : source.substring(UNICODE.length());
+            String pattern = onBytes ? bytesOf(source) : source.substring(unicode.end());
             return new RegularExpression(PcreTranslator.translate(pattern, onBytes, effort), onBytes, effort);
         } catch (PatternSyntaxException e) {
             throw SelectorParser.badArgument(Operator.REGEX, new Json.Text(source));

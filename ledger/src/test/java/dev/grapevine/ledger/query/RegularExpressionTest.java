@@ -49,6 +49,12 @@ class RegularExpressionTest {
         (?<=a|bc)d            ; bcd      ; cd
         ^a\\Kb$               ; ab       ; b
         ^\\p{Lu}\\PL$         ; A1       ; a1
+        (*UTF)^.$             ; é        ; ab
+        [[:<:]]b[[:>:]]       ; a b      ; ab b1
+        ^[a\\E]$              ; a        ; E
+        ^[\\E]a]$             ; a        ; Ea]
+        ^[\\Qa\\E-\\Qc\\E]$   ; b        ; -
+        ^[\\Qa-c\\E]$         ; -        ; b
         """)
     void aPatternMeansWhatItMeansToPcre(String pattern, String match, String other) {
         assertThat(finds(pattern, match)).isTrue();
@@ -56,7 +62,8 @@ class RegularExpressionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"(", "a)", "[a", "*a", "a**", "[z-a]", "[[:nothing:]]", "a\\", "\\u0041", "a{3,2}"})
+    @ValueSource(
+            strings = {"(", "a)", "[a", "*a", "a**", "[z-a]", "[[:nothing:]]", "a\\", "\\u0041", "a{3,2}", "[\\Q\\E]"})
     void aPatternThatPcreRefusesIsABadArgument(String pattern) {
         assertThatThrownBy(() -> finds(pattern, "")).hasMessageContaining("Error:bad_arg");
     }
