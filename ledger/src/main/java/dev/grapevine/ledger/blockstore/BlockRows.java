@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,14 +30,17 @@ import org.rocksdb.WriteBatch;
 
 /**
  * Reads and writes the rows of {@link Table#BLOCKS}. A large block also has a note with its size and header, so that it is charged to
- * {@link LargeArrays} before it is read. All readers of a large block share one copy. A block without a note, as earlier versions wrote it, is read
- * without a charge.
+ * {@link LargeArrays} before it is read. All readers of a large block share one copy. Earlier versions wrote no notes, so a client's read
+ * asks RocksDB for the size of a block that has none.
  */
 final class BlockRows {
     private static final byte[] NOTE = "large-block/".getBytes(StandardCharsets.UTF_8);
 
     /** The ledger's own threads wait so many times for memory, and then take it: the blocks that occupy it may be waiting for them. */
     private static final int ATTEMPTS = 100;
+
+    /** A block up to this size needs no second read. */
+    private static final int FIRST_READ_BYTES = 32 << 10;
 
     private final ChannelDatabase database;
     private final Lock reading = new ReentrantLock();
@@ -74,6 +78,11 @@ final class BlockRows {
         }
     }
 
+    /** Removes the notes from a number on, because other blocks may take those numbers. */
+    static void removeNotes(RocksTables open, WriteBatch batch, long first) throws RocksDBException {
+        batch.deleteRange(open.of(Table.NOTES), noteKey(first), noteKey(Long.MAX_VALUE));
+    }
+
     private static byte[] noteKey(long number) {
         return ByteBuffer.allocate(NOTE.length + Long.BYTES)
                 .put(NOTE)
@@ -88,7 +97,7 @@ final class BlockRows {
                 .orElse(0);
     }
 
-    /** The header of a large block. A note outlasts a pruning or a rollback, so the caller must know that the block exists. */
+    /** The header of a large block. A note outlasts a pruning, so the caller must know that the block exists. */
     Optional<BlockHeader> largeHeader(long number) {
         return database.get(Table.NOTES, noteKey(number)).map(note -> {
             try {
@@ -107,14 +116,27 @@ final class BlockRows {
      */
     Optional<byte[]> read(long number) {
         int size = largeSize(number);
-        return size == 0 ? database.get(Table.BLOCKS, Keys.number(number)) : readLarge(number, size, false);
+        if (size == 0) {
+            byte[] start = new byte[FIRST_READ_BYTES];
+            size = database.use(open -> open.db().get(open.of(Table.BLOCKS), Keys.number(number), start));
+            if (size <= start.length) {
+                return size < 0 ? Optional.empty() : Optional.of(Arrays.copyOf(start, size));
+            }
+        }
+        return read(number, size);
+    }
+
+    private Optional<byte[]> read(long number, int size) {
+        return size < LargeArrays.LARGE
+                ? database.get(Table.BLOCKS, Keys.number(number))
+                : readLarge(number, size, false);
     }
 
     /** Reads a row on a thread that may wait for memory. */
     Optional<byte[]> awaitRead(long number) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
-                return read(number);
+                return read(number, largeSize(number));
             } catch (MemoryShortException e) {
                 LockSupport.parkNanos(LargeArrays.RETRY.toNanos());
             }

@@ -25,6 +25,7 @@ final class ChainTruncation {
         store.write((open, batch) -> {
             batch.deleteRange(open.of(Table.BLOCKS), Keys.number(height), Keys.number(Long.MAX_VALUE));
             batch.deleteRange(open.of(Table.VERDICTS), Keys.number(height), Keys.number(Long.MAX_VALUE));
+            BlockRows.removeNotes(open, batch, height);
             batch.put(open.of(Table.NOTES), ChainKeys.LAST_CONFIG, Keys.number(lastConfig));
             batch.put(open.of(Table.NOTES), ChainKeys.STALE_INDEXES, NOTHING);
         });

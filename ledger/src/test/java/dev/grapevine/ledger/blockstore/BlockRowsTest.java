@@ -3,6 +3,7 @@ package dev.grapevine.ledger.blockstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
@@ -10,6 +11,7 @@ import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.large.LargeArrays;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Random;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
@@ -46,6 +48,20 @@ class BlockRowsTest {
 
             store.truncate(0);
             assertThat(store.block(0).isPresent()).isFalse();
+            assertThat(store.rows().largeHeader(0)).isEmpty();
+        }
+    }
+
+    @Test
+    void theReadersOfALargeBlockThatAnEarlierVersionStoredShareOneCopy() {
+        byte[] stored = large().toByteArray();
+        try (BlockStore store = BlockStore.open(new ChannelId("lab"), folder.resolve("chain"))) {
+            store.write((open, batch) -> batch.put(open.of(Table.BLOCKS), Keys.number(0), stored));
+
+            byte[] row = store.rows().read(0).orElseThrow();
+
+            assertThat(Arrays.equals(row, stored)).isTrue();
+            assertThat(store.rows().read(0).orElseThrow() == row).isTrue();
         }
     }
 
