@@ -17,7 +17,6 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.large.LargeArrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,9 +65,6 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * <p>Safe from any thread.
  */
 public final class ChannelLedger {
-    /** A read waits about five seconds for the memory of a large block. */
-    private static final int ATTEMPTS = 50;
-
     /** No result is added to a page of this size. */
     static final long PAGE_BYTES = 2 << 20;
 
@@ -240,39 +236,28 @@ public final class ChannelLedger {
 
     /** A block; empty if there is none of that number yet, or if it lies before the first stored block. */
     public CompletableFuture<Optional<CommittedBlock>> block(long number) {
-        return askForBlock(
-                ATTEMPTS,
-                () -> ledger.chain().block(number).map(stored -> {
-                    try {
-                        return CommittedBlock.of(StoredBlock.parse(stored));
-                    } catch (InvalidProtocolBufferException e) {
-                        throw new IllegalStateException("block " + number + " does not parse", e);
-                    }
-                }));
+        return askForBlock(() -> ledger.chain().block(number).map(stored -> {
+            try {
+                return CommittedBlock.of(StoredBlock.parse(stored));
+            } catch (InvalidProtocolBufferException e) {
+                throw new IllegalStateException("block " + number + " does not parse", e);
+            }
+        }));
     }
 
     /** Repeats a read while other large blocks occupy the memory. */
-    private <T> CompletableFuture<T> askForBlock(int attempts, Supplier<T> read) {
-        return ask(read).exceptionallyCompose(failure -> {
-            if (attempts == 1 || !(failure.getCause() instanceof MemoryShortException)) {
-                return CompletableFuture.failedFuture(failure);
-            }
-            CompletableFuture<Boolean> pause = new CompletableFuture<>();
-            LargeArrays.retryLater(() -> pause.complete(true));
-            return pause.thenCompose(over -> askForBlock(attempts - 1, read));
-        });
+    private <T> CompletableFuture<T> askForBlock(Supplier<T> read) {
+        return MemoryShortException.retrying(() -> ask(read));
     }
 
     /** The first transaction with this id; empty if there is none. */
     public CompletableFuture<Optional<CommittedTransaction>> transaction(String id) {
-        return askForBlock(
-                ATTEMPTS,
-                () -> ledger.chain()
-                        .transaction(id)
-                        .map(stored -> TransactionReader.read(
-                                stored.envelope(),
-                                new Height(stored.block(), stored.index()),
-                                TxValidationCode.forNumber(stored.code()))));
+        return askForBlock(() -> ledger.chain()
+                .transaction(id)
+                .map(stored -> TransactionReader.read(
+                        stored.envelope(),
+                        new Height(stored.block(), stored.index()),
+                        TxValidationCode.forNumber(stored.code()))));
     }
 
     /**

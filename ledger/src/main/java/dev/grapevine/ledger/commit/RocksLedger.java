@@ -7,6 +7,7 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.Tip;
 import dev.grapevine.ledger.blockstore.TrustedBlocks;
+import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.index.ChannelIndexes;
@@ -23,9 +24,9 @@ import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -359,18 +360,10 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     @Override
     public void read(
             long first, long last, long maxBytes, BiConsumer<@Nullable List<ByteString>, @Nullable Throwable> done) {
-        try {
-            readers.execute(() -> {
-                try {
-                    List<ByteString> blocks = chain.blocks(first, last, maxBytes);
-                    loop.execute(() -> done.accept(blocks, null));
-                } catch (RuntimeException e) {
-                    loop.execute(() -> done.accept(null, e));
-                }
-            });
-        } catch (RejectedExecutionException busy) {
-            loop.execute(() -> done.accept(null, busy));
-        }
+        CompletableFuture<?> unused = MemoryShortException.retrying(
+                        () -> CompletableFuture.supplyAsync(() -> chain.blocks(first, last, maxBytes), readers))
+                .whenComplete((blocks, failure) ->
+                        loop.execute(() -> done.accept(blocks, failure == null ? null : failure.getCause())));
     }
 
     /** Writes what was appended, waits for readers and releases the files. Blocks; not for the loop. */
