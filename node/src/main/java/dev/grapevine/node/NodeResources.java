@@ -33,8 +33,6 @@ public final class NodeResources implements AutoCloseable {
     /** So many tasks for each processor run at once, not counting the long ones. */
     private static final int TASKS_OF_PROCESSOR = 3;
 
-    private static final int MAX_SERVICE_THREADS = 64;
-
     private final MemoryWatch memory;
     private final NettyThreads network;
     private final PoolThreads ofWorkers;
@@ -56,7 +54,7 @@ public final class NodeResources implements AutoCloseable {
         List<ServiceThreads.Stage> stages = List.of(
                 new ServiceThreads.Stage(processors, BRIEF_TASK),
                 new ServiceThreads.Stage(TASKS_OF_PROCESSOR * processors, LONG_TASK));
-        this.services = new ServiceThreads(new ServiceThreads.Limits(stages, MAX_SERVICE_THREADS), IDLE, ofServices);
+        this.services = new ServiceThreads(new ServiceThreads.Limits(stages, heap.serviceThreads()), IDLE, ofServices);
         this.control = Executors.newCachedThreadPool(daemons("grapevine-control"));
     }
 

@@ -1,6 +1,7 @@
 package dev.grapevine.services;
 
 import dev.grapevine.proto.large.HeapNeed;
+import dev.grapevine.proto.large.LargeArrays;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,19 +13,28 @@ import java.util.function.LongSupplier;
  * clients of a large block take turns. It is safe to use from any thread.
  */
 public final class LargeResponses {
+    /** The size from which a response is charged. A hundred listeners of an ordinary block of a few megabytes would exhaust a small peer. */
+    public static final int CHARGED = 256 << 10;
+
     private static final LargeResponses OF_PROCESS = new LargeResponses(HeapNeed.largestBlock(), System::nanoTime);
 
     private final long limit;
     private final LongSupplier clock;
     private final List<Turn> turns = new ArrayList<>();
 
-    LargeResponses(long limit, LongSupplier clock) {
+    /** Creates a budget of so many bytes, with a clock in nanoseconds. */
+    public LargeResponses(long limit, LongSupplier clock) {
         this.limit = limit;
         this.clock = clock;
     }
 
     public static LargeResponses ofProcess() {
         return OF_PROCESS;
+    }
+
+    /** How long a response of this size should stay charged. It is short for an ordinary block, which slow clients must not hold up. */
+    public static Duration longestTurn(int bytes) {
+        return Duration.ofSeconds(bytes < LargeArrays.LARGE ? 2 : 10);
     }
 
     /** The bytes of all responses together. One response may be larger if it is alone. */

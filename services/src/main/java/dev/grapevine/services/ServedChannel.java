@@ -75,6 +75,11 @@ public final class ServedChannel implements EndorsingChannel {
         return MomentTask.read(ledger::moment, readers, read);
     }
 
+    /** The threads that may read the ledger. */
+    public Executor readers() {
+        return readers;
+    }
+
     /** The stored blocks. */
     public Chain chain() {
         return ledger.chain();

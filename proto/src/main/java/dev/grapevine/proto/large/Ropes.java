@@ -14,11 +14,14 @@ public final class Ropes {
     /** Protobuf's encoder reuses a buffer of 4 KiB. A longer write comes straight from the array of an immutable field. */
     private static final int SHARED_BYTES = 64 << 10;
 
+    /** A smaller message is copied, because one array is quicker to read than a rope. */
+    private static final int COPIED_BYTES = 256 << 10;
+
     private Ropes() {}
 
     /** Returns the bytes of {@link MessageLite#toByteString}. Those of a large message share memory with its fields. */
     public static ByteString of(MessageLite message) {
-        if (message.getSerializedSize() < LargeArrays.LARGE) {
+        if (message.getSerializedSize() < COPIED_BYTES) {
             return message.toByteString();
         }
         Pieces output = new Pieces();

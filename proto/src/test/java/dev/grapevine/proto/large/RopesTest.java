@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RopesTest {
     @Test
     void hasTheSerialisedBytesAndSharesALargeField() {
-        byte[] large = new byte[LargeArrays.LARGE];
+        byte[] large = new byte[1 << 20];
         new Random(1).nextBytes(large);
         BlockData.Builder data = BlockData.newBuilder();
         for (int size = 1; size < 200_000; size *= 3) {

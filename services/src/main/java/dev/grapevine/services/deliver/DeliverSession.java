@@ -11,7 +11,6 @@ import dev.grapevine.services.deliver.SeekParser.Seek;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -32,8 +31,6 @@ import org.slf4j.LoggerFactory;
  */
 final class DeliverSession<R> implements StreamObserver<Envelope> {
     private static final Logger log = LoggerFactory.getLogger(DeliverSession.class);
-
-    private static final Duration LONGEST_TURN = Duration.ofSeconds(10);
 
     private final ServerCallStreamObserver<R> client;
     private final DeliverService.Responses<R> responses;
@@ -142,8 +139,10 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
 
     /** Whether a response of this size may be sent now. Otherwise the pump is woken again. */
     private boolean takeTurn(int bytes) {
-        if (bytes >= LargeArrays.LARGE && turn == null) {
-            turn = LargeResponses.ofProcess().begin(bytes, LONGEST_TURN).orElse(null);
+        if (bytes >= LargeResponses.CHARGED && turn == null) {
+            turn = LargeResponses.ofProcess()
+                    .begin(bytes, LargeResponses.longestTurn(bytes))
+                    .orElse(null);
             if (turn == null) {
                 waitingBytes = bytes;
                 retryLater();

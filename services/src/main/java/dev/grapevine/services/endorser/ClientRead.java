@@ -2,6 +2,7 @@ package dev.grapevine.services.endorser;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.access.PageAccount;
+import dev.grapevine.services.Cancellation;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +29,10 @@ final class ClientRead {
             CompletableFuture<T> read, ToLongFunction<T> size, Function<T, ByteString> payload) {
         Context call = Context.current();
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        Cancellation stop = Cancellation.of(read);
         call.addListener(
                 cancelled -> {
-                    read.cancel(false);
+                    stop.run();
                     ended.complete(true);
                 },
                 Runnable::run);

@@ -2,23 +2,22 @@ package dev.grapevine.services.endorser;
 
 import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static dev.grapevine.services.endorser.SystemChaincode.success;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainInfo;
-import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.large.Ropes;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
+import io.grpc.Context;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -31,61 +30,38 @@ import org.hyperledger.fabric.protos.peer.Response;
 /** QSCC: queries on a channel's ledger. */
 record QueryChaincode(ServedChannels channels, AccessControl access) implements SystemChaincode {
     static final String NAME = "qscc";
-    /** The end of the call is not visible here, so a large answer is charged for a fixed time. */
-    private static final Duration TURN = Duration.ofMillis(500);
-
     private static final long LAST = -1;
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
     @Override
     public CompletableFuture<Response> invoke(UnpackedProposal proposal) {
-        try {
-            return CompletableFuture.completedFuture(withinBudget(answer(proposal)));
-        } catch (MemoryShortException e) {
-            return CompletableFuture.completedFuture(error(String.valueOf(e.getMessage())));
-        }
-    }
-
-    /** A proposal response contains the payload twice, once as part of what is signed. */
-    private static Response withinBudget(Response response) {
-        int size = response.getPayload().size();
-        if (size < LargeArrays.LARGE) {
-            return response;
-        }
-        LargeResponses budget = LargeResponses.ofProcess();
-        if (2L * size > budget.limit()) {
-            return error("the answer has " + size + " bytes, and this peer's limit is " + budget.limit() / 2
-                    + ", an eighth of its heap; read the block with Deliver");
-        }
-        return budget.begin(2L * size, TURN).isPresent()
-                ? response
-                : error("other large responses occupy the " + budget.limit() + " bytes allowed for them; try again");
-    }
-
-    private Response answer(UnpackedProposal proposal) {
         int count = proposal.arguments().size();
         if (count < 2) {
-            return error("Incorrect number of arguments, " + count);
+            return completedFuture(error("Incorrect number of arguments, " + count));
         }
         String function = proposal.function();
         if (!function.equals("GetChainInfo") && count < 3) {
-            return error("missing 3rd argument for " + function);
+            return completedFuture(error("missing 3rd argument for " + function));
         }
         String name = proposal.arguments().get(1).toStringUtf8();
         Optional<ServedChannel> channel = channels.find(name);
         if (channel.isEmpty()) {
-            return error("Invalid chain ID, " + name);
+            return completedFuture(error("Invalid chain ID, " + name));
         }
         Optional<Rejection> refusal =
                 access.checkChannel(channel.get().id(), NAME + "/" + function, proposal.creator());
         if (refusal.isPresent()) {
-            return error("access denied for [" + function + "][" + name + "]: ["
-                    + refusal.get().detail() + "]");
+            return completedFuture(error("access denied for [" + function + "][" + name + "]: ["
+                    + refusal.get().detail() + "]"));
         }
-        return query(
-                function,
-                channel.get(),
-                count < 3 ? ByteString.EMPTY : proposal.arguments().get(2));
+        ByteString argument =
+                count < 3 ? ByteString.EMPTY : proposal.arguments().get(2);
+        return new BlockAnswer(
+                        LargeResponses.ofProcess(),
+                        Context.current(),
+                        channel.get().readers(),
+                        () -> query(function, channel.get(), argument))
+                .get();
     }
 
     /** Applications tell "not found" from a failure by these texts, so they are Fabric's to the letter. */

@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.services.Cancellation;
 import dev.grapevine.state.deliver.AddressOverride;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -84,7 +85,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
             client.onError(GatewayErrors.of(failure));
             return;
         }
-        ((ServerCallStreamObserver<A>) client).setOnCancelHandler(() -> answer.cancel(false));
+        ((ServerCallStreamObserver<A>) client).setOnCancelHandler(Cancellation.of(answer));
         CompletableFuture<A> unused = answer.whenComplete((value, failure) -> {
             if (failure == null) {
                 client.onNext(value);

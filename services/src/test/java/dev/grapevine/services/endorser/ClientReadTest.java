@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
+import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,21 @@ class ClientReadTest {
                     .isCompleted();
             first.cancel(null);
             assertThat(answer(second, large)).isCompleted();
+        }
+    }
+
+    @Test
+    void aCallThatIsStillOpenDoesNotRetainWhatWasRead() throws Exception {
+        try (Context.CancellableContext call = Context.ROOT.withCancellation()) {
+            WeakReference<Object> found = call.call(() -> {
+                CompletableFuture<Object> read = CompletableFuture.completedFuture(new Object());
+                ClientRead.answer(read, any -> 0, any -> ByteString.EMPTY).join();
+                return new WeakReference<>(read.join());
+            });
+
+            System.gc();
+
+            assertThat(found.get()).isNull();
         }
     }
 
