@@ -2,11 +2,16 @@ package dev.grapevine.ledger.repair;
 
 import com.google.common.primitives.Bytes;
 import dev.grapevine.ledger.rocks.FileWindow;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.proto.Sha256;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Searches a table file that RocksDB cannot read for rows of private data, which no block can bring back. The files are not compressed. A row
@@ -19,6 +24,10 @@ final class PrivateRowSearch {
     /** A key ends with its type and its sequence number. */
     private static final int TRAILER = 8;
 
+    /** No ledger makes this many writes, whereas other bytes in that place nearly always give a greater number. */
+    private static final long MAX_SEQUENCE = 1L << 40;
+
+    private static final int NAME_AT = Long.BYTES + Integer.BYTES;
     private static final int DELETION = 0;
     private static final int VALUE = 1;
     private static final int MAX_KEY = 1024;
@@ -79,17 +88,33 @@ final class PrivateRowSearch {
         key = Bytes.concat(Arrays.copyOf(key, (int) shared), file.read(position, (int) own));
         byte[] plain = Arrays.copyOf(key, key.length - TRAILER);
         int type = key[plain.length];
-        if ((type != VALUE && type != DELETION) || Bytes.indexOf(plain, COLLECTION) < 0) {
+        long sequence = ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN).getLong(plain.length) >>> Byte.SIZE;
+        if ((type != VALUE && type != DELETION) || sequence >= MAX_SEQUENCE || Bytes.indexOf(plain, COLLECTION) < 0) {
             return false;
         }
-        if (type == VALUE) {
-            // A write set's key begins with a block number, and a pushed one's with the byte 1.
-            Table table = plain[0] == 0 ? Table.PRIVATE_SETS : plain[0] == 1 ? Table.TRANSIENT : Table.PRIVATE_KEYS;
-            sink.add(table, plain, file.read(position + own, (int) size), true);
+        Optional<Table> table = type == VALUE ? tableOf(plain) : Optional.empty();
+        if (table.isPresent()) {
+            sink.add(table.get(), plain, file.read(position + own, (int) size), true);
+            bytesRead += size;
         }
         position += own + size;
-        bytesRead += own + size;
+        bytesRead += own;
         return true;
+    }
+
+    /** Tells by the form of a key which table has such rows. The end of a real key, which looks like a row of any length, has none of these forms. */
+    private static Optional<Table> tableOf(byte[] key) {
+        // A write set's key consists of a block number, the index of a transaction and the name of a collection.
+        if (key.length > NAME_AT
+                && Keys.number(key) >>> Integer.SIZE == 0
+                && key[Long.BYTES] == 0
+                && key[NAME_AT] != 0) {
+            return Optional.of(Table.PRIVATE_SETS);
+        }
+        // The other keys end with a zero and a hash, and that of a pushed write set begins with the byte 1.
+        return key.length > Sha256.LENGTH && key[key.length - Sha256.LENGTH - 1] == 0 && key[0] != 0
+                ? Optional.of(key[0] == 1 ? Table.TRANSIENT : Table.PRIVATE_KEYS)
+                : Optional.empty();
     }
 
     /** Reads a varint of at most four bytes; -1 if there is none. */
