@@ -36,6 +36,7 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
     private static final Logger LOG = LoggerFactory.getLogger(PeerBackup.class);
     static final String PACKAGES = LIFECYCLE + "/chaincodes";
     private static final String ID = "backup-id";
+    private static final String ID_FORM = "[0-9a-f-]{36}";
 
     /** The peer replaces each of these files as a whole. */
     static final Pattern SMALL_FILES = Pattern.compile(FORMAT + "|" + ID + "|incarnation|lease-votes|data-[0-9a-f]+");
@@ -131,8 +132,8 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
         if (Files.notExists(file.path())) {
             return newId(file);
         }
-        String id = Files.readString(file.path()).strip();
-        if (!id.matches("[0-9a-f-]+")) {
+        String id = Files.readString(file.path(), StandardCharsets.ISO_8859_1).strip();
+        if (!id.matches(ID_FORM)) {
             throw new IOException(file + " is damaged; write the word after 'source' in a backup's manifest into it");
         }
         return id;
@@ -143,7 +144,7 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
         String prefix = ID + "-";
         String id = BackupDirectory.children(data).stream()
                 .map(child -> child.getFileName().toString())
-                .filter(name -> name.matches(prefix + "[0-9a-f-]{36}"))
+                .filter(name -> name.matches(prefix + ID_FORM))
                 .map(name -> name.substring(prefix.length()))
                 .findFirst()
                 .orElseGet(() -> UUID.randomUUID().toString());

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -341,7 +342,13 @@ class BackupTest {
         ledgers.create(OTHER, BLOCKS.get(0).toByteString());
         assertThatThrownBy(this::backUp).hasMessageStartingWith("channel other is not open");
 
-        Files.delete(data.resolve("backup-id"));
+        Path id = data.resolve("backup-id");
+        for (byte[] damaged : List.of(Arrays.copyOf(Files.readAllBytes(id), 10), new byte[] {-1})) {
+            Files.write(id, damaged);
+            assertThatThrownBy(this::backUp).hasMessageStartingWith(id + " is damaged; write the word");
+        }
+
+        Files.delete(id);
         assertThatThrownBy(this::backUp).hasMessageContaining("holds the backups of another peer");
         assertThat(backups.numbers()).containsExactly(1L);
     }
