@@ -73,6 +73,11 @@ public final class GrapevineNode extends LabPeer {
         return Command.succeed(network, environment(), program(arguments));
     }
 
+    /** As {@link #command}, for a command that may fail. */
+    public Command.Result attempt(String... arguments) {
+        return Command.run(network, environment(), program(arguments));
+    }
+
     /** Starts Fabric's own peer in its place. */
     public void startGoPeer() {
         launch(List.of(FabricPrograms.required().binary("peer").toString(), "node", "start"));
