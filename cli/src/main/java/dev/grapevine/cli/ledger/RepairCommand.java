@@ -173,7 +173,11 @@ final class RepairCommand implements Callable<Integer> {
             }
         }
         if (ledger.getRebuilt() && isWhole(ledger)) {
-            lines.add("  nothing is lost");
+            lines.add(
+                    "  nothing is lost"
+                            + (snapshot == null
+                                    ? ""
+                                    : " but what the snapshot lacks: the earlier blocks, their history and their overwritten private values"));
         }
         return lines;
     }

@@ -47,6 +47,9 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
     /** Other channels need some space to go on committing. */
     private static final long RESERVE_BYTES = 64L << 20;
 
+    /** The new database has its latest rows twice while they are flushed. */
+    private static final long MAX_WAL_BYTES = 128L << 20;
+
     /** A recorded height that is this far above all blocks is damaged itself. */
     private static final long MAX_LOST_BLOCKS = 1_000_000;
 
@@ -100,7 +103,8 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
     }
 
     private RepairOutcome rebuild(Beginning beginning, long neededHeight, Progress progress) throws IOException {
-        requireSpace(sizeOf(database) + beginning.bytes());
+        long bytes = sizeOf(database) + beginning.bytes();
+        requireSpace(bytes, "the damaged files");
         Path fresh = replacement().begin();
         Path scratch = fresh.resolveSibling("salvage").resolve("chain");
         PrivateFiles.createFolder(scratch);
@@ -113,6 +117,9 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
                         + "' with --backup,"
                         + " or with --snapshot and a snapshot of any peer. Both keep the intact private data");
             }
+            // The rows that were found have taken space that was not known before.
+            rows.writeFiles(RocksTables::flush);
+            requireSpace(bytes, "its temporary copy of the private data");
             long recorded = new HeightMark(database).read().height();
             long height = recorded > 0 && recorded - salvage.height() < MAX_LOST_BLOCKS ? recorded : salvage.height();
             progress.announce(channel + " will be rebuilt from " + beginning.description() + " up to height " + height
@@ -204,12 +211,13 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
                 number, state.store().chain().headerHash(number).orElse(ByteString.EMPTY));
     }
 
-    private void requireSpace(long bytes) throws IOException {
+    private void requireSpace(long bytes, String beside) throws IOException {
+        long needed = bytes + Math.min(bytes, MAX_WAL_BYTES) + RESERVE_BYTES;
         long free =
                 Files.getFileStore(Objects.requireNonNull(database.getParent())).getUsableSpace();
-        if (free < bytes + RESERVE_BYTES) {
+        if (free < needed) {
             throw new IOException("No space left on device: the repair of channel " + channel + " needs "
-                    + ((bytes + RESERVE_BYTES) >> 20) + " MiB beside the damaged files, and " + (free >> 20)
+                    + (needed >> 20) + " MiB beside " + beside + ", and " + (free >> 20)
                     + " MiB are free");
         }
     }
