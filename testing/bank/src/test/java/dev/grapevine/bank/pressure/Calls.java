@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.client.Commit;
@@ -21,8 +22,6 @@ import org.hyperledger.fabric.client.Transaction;
 
 /** The calls of the workload, each checked against the model. The keys stand on shelves, and a query asks for the keys of one shelf. */
 final class Calls {
-    static final List<String> KINDS = List.of("write", "read", "chaincode query", "system query");
-
     private static final int KEYS_ON_SHELF = 5;
     private static final int MEGABYTE = 1_000_000;
 
@@ -64,6 +63,16 @@ final class Calls {
             }
         }
         return choice < 4 ? read(client, slot, random) : query(client, slot, choice < 7, random);
+    }
+
+    /** Returns one call of each kind on the largest value. Each returns whether it was answered. No other calls may run meanwhile. */
+    List<BooleanSupplier> largest(Client client, RandomGenerator random) {
+        Slot slot = slots.get(0);
+        return List.of(
+                () -> write(client, slot, random),
+                () -> read(client, slot, random),
+                () -> query(client, slot, true, random),
+                () -> query(client, slot, false, random));
     }
 
     boolean write(Client client, Slot slot, RandomGenerator random) {

@@ -55,10 +55,6 @@ final class Outcomes {
         }
     }
 
-    synchronized boolean hasAnswers(List<String> kinds) {
-        return answers.keySet().containsAll(kinds);
-    }
-
     synchronized List<String> violations() {
         return violations.entrySet().stream()
                 .limit(REPORTED_VIOLATIONS)

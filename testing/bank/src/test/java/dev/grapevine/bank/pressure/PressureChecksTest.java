@@ -44,7 +44,6 @@ class PressureChecksTest {
         outcomes.failed("read", new IllegalStateException("connection reset"));
 
         assertThat(outcomes.violations()).singleElement().asString().contains("connection reset");
-        assertThat(outcomes.hasAnswers(List.of("read"))).isFalse();
     }
 
     @Test

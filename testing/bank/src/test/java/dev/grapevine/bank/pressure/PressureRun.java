@@ -13,6 +13,8 @@ import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.NodeRole;
 import io.grpc.ConnectivityState;
 import java.io.IOException;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -89,6 +92,9 @@ final class PressureRun implements AutoCloseable {
                 }));
         Concurrently.forEach(tasks, Runnable::run);
         report();
+        // A limit that leaked would go on refusing calls.
+        calls.largest(anyClient(random), random)
+                .forEach(call -> Await.until("the idle peer answers", () -> !isSound() || call.getAsBoolean()));
     }
 
     private static void connect(Client client) {
@@ -151,16 +157,24 @@ final class PressureRun implements AutoCloseable {
     }
 
     private void watch(CountDownLatch calling) {
-        for (long reported = System.nanoTime(); calling.getCount() > 0; Await.pause(BETWEEN_SAMPLES)) {
+        for (long reported = runningNanos(); calling.getCount() > 0; Await.pause(BETWEEN_SAMPLES)) {
             long ordered = peer.network().orderer().height();
-            long began = System.nanoTime();
+            long began = runningNanos();
             long committed = Await.result("reading the peer's height", () -> peer.isRunning() ? height() : 0);
-            commits.sample(began, ordered, System.nanoTime(), committed);
+            commits.sample(began, ordered, runningNanos(), committed);
             if (began - reported > BETWEEN_REPORTS.toNanos()) {
                 reported = began;
                 report();
             }
         }
+    }
+
+    /** This clock stands still while the test's JVM collects garbage, because the orderer in that JVM delivers no blocks meanwhile. */
+    private static long runningNanos() {
+        long collecting = ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
+        return System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(collecting);
     }
 
     private long height() throws IOException {
@@ -194,9 +208,6 @@ final class PressureRun implements AutoCloseable {
             violations.add("the peer is not running");
         }
         violations.addAll(outcomes.violations());
-        if (violations.isEmpty() && !outcomes.hasAnswers(Calls.KINDS)) {
-            violations.add("some kind of call was always refused: " + outcomes);
-        }
         return violations;
     }
 
