@@ -4,6 +4,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.blockstore.TransactionPosition;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.deliver.AuthorisedReader;
@@ -37,9 +38,11 @@ record ChaincodeEvents(ServedChannels channels, Executor executor, Clock clock) 
         EventStream events = new EventStream(
                 client,
                 new EventSelection(request.getChaincodeId(), request.getAfterTransactionId()),
-                new AuthorisedReader(channel.forReadersOf(RESOURCE), caller, clock));
+                new AuthorisedReader(channel.forReadersOf(RESOURCE), caller, clock),
+                number -> channel.readable().blocks(Height.ofBlock(number), executor),
+                LargeResponses.ofProcess());
         events.watchClient();
-        channel.readable().blocks(Height.ofBlock(first), executor).subscribe(events);
+        events.readFrom(first);
     }
 
     private static long position(SeekPosition position, ChannelLedger ledger) {
