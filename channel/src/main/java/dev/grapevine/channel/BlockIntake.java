@@ -178,14 +178,18 @@ final class BlockIntake {
         entrance.addGossiped(block);
     }
 
-    /** Spreads a block of our own, which an ordering service gave us. A peer that appears later asks for the blocks it lacks. */
+    /**
+     * Spreads a block that an ordering service gave us, and holds it for the pull of a peer that is down. The only peer of an organisation
+     * saves that memory, and a new peer gets its blocks by state transfer.
+     */
     void gossip(VerifiedBlock block) {
-        if (view.ownOrganisation().all().isEmpty()) {
+        if (view.hasAlwaysBeenAlone()) {
             store.remember(block.number(), block.headerHash());
             return;
         }
         SignedGossipMessage message = BlockMessage.of(block);
-        if (!store.add(block.number(), block.headerHash(), message)) {
+        if (!store.add(block.number(), block.headerHash(), message)
+                || view.ownOrganisation().all().isEmpty()) {
             return;
         }
         if (view.isSpreading()) {

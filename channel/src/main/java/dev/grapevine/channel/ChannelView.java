@@ -20,6 +20,7 @@ final class ChannelView {
     private @Nullable List<NetworkMember> listsOf;
     private long listsVersion;
     private @Nullable PkiId lacking;
+    private boolean hasSeenOwnOrganisation;
 
     ChannelView(NodePorts ports, JoinMessage join, StateInfoCache stateInfo) {
         this.ports = ports;
@@ -104,10 +105,16 @@ final class ChannelView {
         return lists().ownOrganisation();
     }
 
+    /** Whether no other peer of our organisation has taken part since we joined. */
+    boolean hasAlwaysBeenAlone() {
+        return ownOrganisation().all().isEmpty() && !hasSeenOwnOrganisation;
+    }
+
     private Lists lists() {
         List<NetworkMember> alive = ports.membership().alive();
         if (alive != listsOf || stateInfo.version() != listsVersion) {
             lists = find(alive);
+            hasSeenOwnOrganisation |= !lists.ownOrganisation().all().isEmpty();
             listsOf = alive;
             listsVersion = stateInfo.version();
         }

@@ -86,6 +86,20 @@ class SpreadingTest {
                         assertThat(follower.deliveredNumbers()).containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L, 6L, 7L));
     }
 
+    /** A Go peer may have state transfer switched off, and the pull is then its only way to these blocks. */
+    @Test
+    void theOnlyFollowerPullsTheBlocksThatCameWhileItWasDown() {
+        given(2, GossipConfig.defaults());
+        FakePeer follower = peers.get(1);
+        peers.get(0).membership.dies(follower.id());
+
+        leaderGossips(1, 4);
+        peers.get(0).meet(follower);
+        network.runFor(Duration.ofSeconds(20));
+
+        assertThat(follower.deliveredNumbers()).containsExactlyInAnyOrder(1L, 2L, 3L);
+    }
+
     @Test
     void everyPeerVerifiesEveryBlockOnceAndDeliversItOnce() {
         given(6, GossipConfig.defaults());
