@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -72,10 +73,20 @@ public final class DatabaseFiles {
         AtomicBoolean hole = new AtomicBoolean();
         LogFile.read(manifest, fragment -> {
             hole.compareAndSet(false, fragment.followsDamage());
-            intactEnd.set(fragment.end());
+            if (!hole.get()) {
+                intactEnd.set(fragment.end());
+            }
         });
         // The known size may include the padding at the end of a block.
-        return !hole.get() && intactEnd.get() + LogFile.HEADER > written;
+        return intactEnd.get() + LogFile.HEADER > written
+                && (!hole.get() || (written > 0 && isUnwritten(manifest, intactEnd.get())));
+    }
+
+    /** A power cut may keep later pages of an unsynced write and lose its first one. Zeros then begin exactly where a record would. */
+    private static boolean isUnwritten(Path manifest, long offset) throws IOException {
+        try (FileWindow file = new FileWindow(manifest)) {
+            return Arrays.equals(file.read(offset, LogFile.HEADER), new byte[LogFile.HEADER]);
+        }
     }
 
     /** The MANIFEST that the file CURRENT names; empty if that file is missing or damaged. */

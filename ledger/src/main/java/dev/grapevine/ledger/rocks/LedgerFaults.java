@@ -24,7 +24,7 @@ public final class LedgerFaults {
                             + message + "); start that version",
                     cause);
         }
-        return message.contains(folder.resolve("LOCK").toString())
+        return message.contains(folder.resolve("LOCK").toString()) && !message.contains("Too many open files")
                 ? new LedgerException(
                         "the ledger of channel " + channel + " in " + folder + " is in use by another process ("
                                 + message + "); stop that process, or give this peer its own peer.fileSystemPath",
@@ -44,7 +44,9 @@ public final class LedgerFaults {
     /** A table that is gone is noticed when RocksDB opens it, which may be long after the database. */
     static boolean isDamage(RocksDBException cause) {
         Status status = cause.getStatus();
-        return (status != null && DAMAGE.contains(status.getCode()))
+        // RocksDB also wraps errors of the operating system in these codes, such as a lack of file descriptors.
+        boolean isWrapped = String.valueOf(cause.getMessage()).contains("IO error");
+        return (status != null && DAMAGE.contains(status.getCode()) && !isWrapped)
                 || String.valueOf(cause.getMessage()).contains("No such file or directory")
                 || (String.valueOf(cause.getMessage()).contains("While pread")
                         && isUnreadable(String.valueOf(cause.getMessage())));

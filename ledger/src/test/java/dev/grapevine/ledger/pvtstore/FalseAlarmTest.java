@@ -20,6 +20,7 @@ import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -70,6 +71,18 @@ class FalseAlarmTest {
         assertThat(ledger.repair(Beginning.backup(NAME, ledger.backups(), 0), BlockSupply.NONE, Progress.NONE)
                         .height())
                 .isEqualTo(backup.heights().get(NAME));
+    }
+
+    @Test
+    void aPowerCutMayLoseOnlyTheFirstPageOfAnUnsyncedWriteToTheManifest() throws IOException {
+        Path manifest = file("MANIFEST");
+        byte[] records = Arrays.copyOf(Files.readAllBytes(manifest), 200);
+        Files.write(manifest, new byte[4096 - (int) (Files.size(manifest) % 4096) + 7], StandardOpenOption.APPEND);
+        Files.write(manifest, records, StandardOpenOption.APPEND);
+
+        assertThat(ledger.repair(Beginning.GENESIS, BlockSupply.NONE, Progress.NONE)
+                        .rebuilt())
+                .isFalse();
     }
 
     @Test

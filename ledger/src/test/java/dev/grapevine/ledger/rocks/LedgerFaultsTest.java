@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
 class LedgerFaultsTest {
     @ParameterizedTest
@@ -21,5 +22,20 @@ class LedgerFaultsTest {
         LedgerException fault = LedgerFaults.of(new ChannelId("lab"), Path.of("chain"), new RocksDBException(message));
 
         assertThat(fault).hasMessageContaining(message).hasMessageContaining(remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "InvalidArgument, 'Found options incompatible with filesystem: IO error: While open a file for random read: chain/CURRENT'",
+        "IOError, 'while open a file for lock: chain/LOCK'",
+    })
+    void aLackOfFileDescriptorsAtTheOpeningIsNeitherDamageNorAnotherProcess(Status.Code code, String step) {
+        RocksDBException cause =
+                new RocksDBException(step + ": Too many open files", new Status(code, Status.SubCode.None, step));
+
+        LedgerException fault = LedgerFaults.notOpened(new ChannelId("lab"), Path.of("chain"), cause);
+
+        assertThat(fault).hasMessageContaining("ulimit -n");
+        assertThat(fault.damage()).isEmpty();
     }
 }
