@@ -47,7 +47,7 @@ public enum FileDamage {
         Files.setLastModifiedTime(file, modified);
     }
 
-    /** Groups the files of a database that is not open by their kind: a column family's name, or a word such as {@code blob}. */
+    /** Groups the files of a database by their kind: a column family's name, or a word such as {@code blob}. */
     public static SortedMap<String, List<Path>> kindsIn(Path database) throws IOException {
         SortedMap<String, List<Path>> kinds = new TreeMap<>();
         try (Stream<Path> files = Files.list(database)) {
@@ -60,14 +60,15 @@ public enum FileDamage {
         return kinds;
     }
 
-    private static String columnFamily(Path table) throws IOException {
+    private static String columnFamily(Path table) {
         RocksLibrary.load();
         try (Options options = new Options();
                 SstFileReader reader = new SstFileReader(options)) {
             reader.open(table.toString());
             return new String(reader.getTableProperties().getColumnFamilyName(), StandardCharsets.UTF_8);
         } catch (RocksDBException e) {
-            throw new IOException(e);
+            // A compaction of an open database is writing the table, or has deleted it.
+            return "unreadable";
         }
     }
 }
