@@ -6,6 +6,7 @@ import dev.grapevine.ledger.blockstore.ChainAudit;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.pvtstore.PrivateAudit;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
+import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
@@ -47,9 +48,8 @@ public record LedgerAudit(ChannelId channel, Chain chain, RocksStateStore state)
     }
 
     /** Memory holds everything that is in the WAL. Writing it into tables makes the WAL needless, which also mends a damaged one. */
-    private static boolean flush(BlockStore store) throws IOException {
-        boolean possible = store.writeFailure().isEmpty()
-                && Files.getFileStore(store.directory()).getUsableSpace() >= ROOM_TO_FLUSH;
+    private static boolean flush(BlockStore store) {
+        boolean possible = store.writeFailure().isEmpty() && Footprint.freeBytes(store.directory()) >= ROOM_TO_FLUSH;
         if (possible) {
             store.writeFiles(RocksTables::flush);
         }

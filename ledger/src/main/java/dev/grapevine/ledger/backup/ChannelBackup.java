@@ -78,7 +78,9 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
             throw e;
         } catch (UncheckedIOException e) {
             throw new IOException(
-                    Printable.reason(e.getCause() == null ? e : e.getCause()) + ", so " + e.getMessage(), e);
+                    Printable.reason(e.getCause() == null ? e : e.getCause()) + ", so " + e.getMessage()
+                            + ". A backup with --stopped needs no space on the peer's disk",
+                    e);
         } finally {
             PrivateFiles.deleteTree(links);
         }

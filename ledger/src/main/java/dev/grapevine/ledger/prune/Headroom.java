@@ -13,9 +13,8 @@ import java.util.function.ToLongFunction;
 
 /** Decides whether the disk has room for the next step of a pruning, and for the commits that go on meanwhile. */
 final class Headroom {
-    /** Measures a real disk. Some network file systems report no sizes at all. */
-    static final ToLongFunction<Path> DISK = directory ->
-            directory.toFile().getTotalSpace() > 0 ? directory.toFile().getUsableSpace() : Long.MAX_VALUE;
+    /** Measures a real disk. */
+    static final ToLongFunction<Path> DISK = Footprint::freeBytes;
 
     private static final long MIB = 1 << 20;
 

@@ -13,6 +13,11 @@ public record Footprint(ChannelDatabase database) {
     /** RocksDB compacts a table once it has this many files in level 0. */
     private static final int COMPACTION_TRIGGER = 4;
 
+    /** The free bytes on a directory's disk. Some network file systems report no sizes at all, and count as unlimited. */
+    public static long freeBytes(Path directory) {
+        return directory.toFile().getTotalSpace() > 0 ? directory.toFile().getUsableSpace() : Long.MAX_VALUE;
+    }
+
     public Path directory() {
         return database.use(open -> Path.of(open.db().getName()));
     }
