@@ -1,9 +1,12 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.pvtstore.PrivateSalvage;
+import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.RepairOutcome;
+import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
@@ -53,9 +56,18 @@ record PeerRepair(PeerOptions options, LedgerDirectory ledgers, NodeChannels cha
     private RepairOutcome repair(ChannelId channel, RepairRequest request, Progress progress) throws IOException {
         Optional<RocksLedger> open =
                 find(channel).filter(ledger -> ledger.writeFailure().isEmpty());
-        if (open.isPresent() && verification.verify(open.get(), 0, progress).getDamageCount() == 0) {
-            return RepairOutcome.intact(
-                    open.get().chain().first(), open.get().chain().height());
+        if (open.isPresent()) {
+            List<String> damage = verification.verify(open.get(), 0, progress).getDamageList();
+            Chain chain = open.get().chain();
+            if (damage.isEmpty()) {
+                return RepairOutcome.intact(chain.first(), chain.height());
+            }
+            // A damaged ledger that is still serving may not open again, so it is not closed for a repair that cannot
+            // begin.
+            Beginning beginning = Repairs.beginning(options, ledgers, channel, request);
+            if (chain.first() > 0 && !damage.stream().allMatch(finding -> finding.startsWith(DatabaseFiles.CURRENT))) {
+                beginning.requireLater(channel);
+            }
         }
         List<String> members = channels.addressesOfPeers(channel);
         progress.announce(channel + " is closed during its repair; other channels go on");

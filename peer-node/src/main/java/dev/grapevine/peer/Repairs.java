@@ -88,7 +88,21 @@ public final class Repairs {
             List<String> members,
             Progress progress)
             throws IOException {
-        Beginning beginning = switch (request.getBeginningCase()) {
+        Beginning beginning = beginning(options, ledgers, channel, request);
+        // The pool is not the peer's own, whose threads the other channels need.
+        ExecutorService workers = Executors.newFixedThreadPool(
+                Runtime.getRuntime().availableProcessors(), task -> new Thread(task, "ledger-repair"));
+        try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
+            return new LedgerRepair(channel, ledgers.database(channel), PeerParts.validation(options, workers), supply)
+                    .run(beginning, Long.MAX_VALUE, progress);
+        } finally {
+            workers.shutdownNow();
+        }
+    }
+
+    static Beginning beginning(PeerOptions options, LedgerDirectory ledgers, ChannelId channel, RepairRequest request)
+            throws IOException {
+        return switch (request.getBeginningCase()) {
             case SNAPSHOT -> Beginning.snapshot(channel, Path.of(request.getSnapshot()));
             case BACKUP ->
                 Beginning.backup(
@@ -100,15 +114,6 @@ public final class Repairs {
                         request.getBackup());
             case BEGINNING_NOT_SET -> Beginning.GENESIS;
         };
-        // The pool is not the peer's own, whose threads the other channels need.
-        ExecutorService workers = Executors.newFixedThreadPool(
-                Runtime.getRuntime().availableProcessors(), task -> new Thread(task, "ledger-repair"));
-        try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
-            return new LedgerRepair(channel, ledgers.database(channel), PeerParts.validation(options, workers), supply)
-                    .run(beginning, Long.MAX_VALUE, progress);
-        } finally {
-            workers.shutdownNow();
-        }
     }
 
     static RepairedLedger.Builder describe(ChannelId channel, RepairOutcome outcome) {

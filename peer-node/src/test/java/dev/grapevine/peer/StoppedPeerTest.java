@@ -13,6 +13,7 @@ import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ValidationResult;
+import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.Keys;
@@ -22,6 +23,7 @@ import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
@@ -40,6 +42,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Block;
@@ -196,6 +199,30 @@ class StoppedPeerTest {
 
         assertThat(repaired.getFailure()).contains("the commit hash of block", "differs");
         assertThat(repaired.getKeptList()).hasSize(1);
+    }
+
+    @Test
+    void aRepairThatCannotBeginLeavesTheChannelOpen() throws IOException {
+        takeOverAndFlush();
+        try (LedgerDirectory ledgers = LedgerDirectory.open(data.resolve("ledgers"), Meters.NONE);
+                GossipPeer peer = start()) {
+            RocksLedger ledger = ledger(peer, LAB);
+            eventually(() -> assertThat(ledger.privateData().orElseThrow().hasListedAllMissing())
+                    .isTrue());
+            ledger.pruner().orElseThrow().prune(5, Optional.empty(), Progress.NONE);
+            Files.delete(file(LAB, "history"));
+            PeerParts parts = peer.parts();
+            PeerRepair repair = new PeerRepair(options(), ledgers, parts.channels(), parts.verification());
+            RepairRequest.Builder request = RepairRequest.newBuilder().setChannel("lab");
+
+            assertThat(repair.run(request.build(), Progress.NONE).getLedgers(0).getFailure())
+                    .contains("was pruned");
+            assertThat(repair.run(request.setSnapshot(folder.toString()).build(), Progress.NONE)
+                            .getLedgers(0)
+                            .getFailure())
+                    .contains(folder.toString());
+            assertThat(ledger.isClosed()).isFalse();
+        }
     }
 
     @Test

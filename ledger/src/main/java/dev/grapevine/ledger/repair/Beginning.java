@@ -27,6 +27,15 @@ public sealed interface Beginning {
     /** Fills an empty directory. */
     void write(ChannelId channel, Path database, ValidationSettings settings, Progress progress) throws IOException;
 
+    /** Fails if this is the genesis block, which a ledger that lacks its first blocks cannot begin with. */
+    default void requireLater(ChannelId channel) throws IOException {
+        if (equals(GENESIS)) {
+            throw new IOException("the ledger of channel " + channel + " was pruned or began with a snapshot, so its"
+                    + " blocks cannot rebuild it. Run 'grapevine ledger repair -c " + channel + "' with --backup, or"
+                    + " with --snapshot and a snapshot of any peer. Both keep the intact private data");
+        }
+    }
+
     /** Reads a snapshot's metadata, and fails if it is of another channel. */
     static Beginning snapshot(ChannelId channel, Path directory) throws IOException {
         Snapshot snapshot = Snapshot.open(directory);
@@ -69,7 +78,7 @@ public sealed interface Beginning {
         @Override
         public String description() {
             return "the snapshot after block " + snapshot.metadata().last().number()
-                    + ", so without earlier blocks or history";
+                    + " (without earlier blocks or history)";
         }
 
         @Override

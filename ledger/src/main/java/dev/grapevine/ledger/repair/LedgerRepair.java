@@ -13,6 +13,7 @@ import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateSalvage;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
+import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.HeightMark;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -111,11 +112,8 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
         RepairOutcome outcome;
         try (BlockStore rows = BlockStore.open(channel, scratch)) {
             Salvage salvage = Salvage.of(database, rows, progress);
-            if (salvage.lacksFirstBlocks() && beginning.equals(Beginning.GENESIS)) {
-                throw new IOException("the ledger of channel " + channel + " was pruned or began with a snapshot, so"
-                        + " its blocks cannot rebuild it. Run 'grapevine ledger repair -c " + channel
-                        + "' with --backup,"
-                        + " or with --snapshot and a snapshot of any peer. Both keep the intact private data");
+            if (salvage.lacksFirstBlocks()) {
+                beginning.requireLater(channel);
             }
             // The rows that were found have taken space that was not known before.
             rows.writeFiles(RocksTables::flush);
@@ -213,8 +211,7 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
 
     private void requireSpace(long bytes, String beside) throws IOException {
         long needed = bytes + Math.min(bytes, MAX_WAL_BYTES) + RESERVE_BYTES;
-        long free =
-                Files.getFileStore(Objects.requireNonNull(database.getParent())).getUsableSpace();
+        long free = Footprint.freeBytes(replacement().directory());
         if (free < needed) {
             throw new IOException("No space left on device: the repair of channel " + channel + " needs "
                     + (needed >> 20) + " MiB beside " + beside + ", and " + (free >> 20)
