@@ -58,7 +58,8 @@ final class Sessions {
                         () -> sign(first && reused != null ? reused : open(), keyId, digest, finish));
             } catch (TokenException e) {
                 if (pinRefused) {
-                    throw e;
+                    // This call may have failed in an old session while another one logged in.
+                    throw refusedPin();
                 }
                 if (attempt == ATTEMPTS) {
                     library.reset();
@@ -116,8 +117,7 @@ final class Sessions {
             }
             if (pinRefused || !library.login(session, pin)) {
                 pinRefused = true;
-                throw new TokenException(
-                        "the token " + label + " has refused the PIN; correct peer.BCCSP.PKCS11.Pin and start again");
+                throw refusedPin();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -127,6 +127,11 @@ final class Sessions {
                 loggingIn.unlock();
             }
         }
+    }
+
+    private TokenException refusedPin() {
+        return new TokenException(
+                "the token " + label + " has refused the PIN; correct peer.BCCSP.PKCS11.Pin and start again");
     }
 
     /** Closes the sessions that are not in use, because whatever has broken one session has probably broken them too. */
