@@ -80,7 +80,7 @@ final class QueryPages {
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         failure.getCause() instanceof TimeoutException
                                 ? new IllegalStateException("the query has not found a page within "
-                                        + TIMEOUT.toSeconds() + " s; it needs an index")
+                                        + TIMEOUT.toSeconds() + " s; it needs an index, or the peer is overloaded")
                                 : failure));
     }
 
