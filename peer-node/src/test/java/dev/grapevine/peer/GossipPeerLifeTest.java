@@ -175,7 +175,7 @@ class GossipPeerLifeTest {
         assertThat(damaged.channels()).isEmpty();
         assertThat(damaged.health().join()).singleElement().satisfies(failure -> {
             assertThat(failure.component()).isEqualTo("channel " + CHANNEL);
-            assertThat(failure.reason()).startsWith("cannot be opened: ").contains("join the channel again");
+            assertThat(failure.reason()).startsWith("cannot be opened: ").contains("grapevine ledger repair");
         });
         assertThat(damaged.leave(CHANNEL).join().isAccepted()).isTrue();
         assertThat(damaged.health().join()).isEmpty();
