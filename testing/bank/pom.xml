@@ -42,6 +42,17 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Each of the pressure test's 400 connections has a network thread, and their caches of buffers would take gigabytes. -->
+            <io.grpc.netty.shaded.io.netty.allocator.smallCacheSize>0</io.grpc.netty.shaded.io.netty.allocator.smallCacheSize>
+            <io.grpc.netty.shaded.io.netty.allocator.normalCacheSize>0</io.grpc.netty.shaded.io.netty.allocator.normalCacheSize>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>
