@@ -66,7 +66,7 @@ record PeerRepair(PeerOptions options, LedgerDirectory ledgers, NodeChannels cha
             // begin.
             Beginning beginning = Repairs.beginning(options, ledgers, channel, request);
             if (chain.first() > 0 && !damage.stream().allMatch(finding -> finding.startsWith(DatabaseFiles.CURRENT))) {
-                beginning.requireLater(channel);
+                Beginning.requireLater(beginning, channel);
             }
         }
         List<String> members = channels.addressesOfPeers(channel);

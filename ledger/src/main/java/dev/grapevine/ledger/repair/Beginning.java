@@ -27,9 +27,9 @@ public sealed interface Beginning {
     /** Fills an empty directory. */
     void write(ChannelId channel, Path database, ValidationSettings settings, Progress progress) throws IOException;
 
-    /** Fails if this is the genesis block, which a ledger that lacks its first blocks cannot begin with. */
-    default void requireLater(ChannelId channel) throws IOException {
-        if (equals(GENESIS)) {
+    /** Fails if a beginning is the genesis block, which a ledger that lacks its first blocks cannot begin with. */
+    static void requireLater(Beginning beginning, ChannelId channel) throws IOException {
+        if (beginning.equals(GENESIS)) {
             throw new IOException("the ledger of channel " + channel + " was pruned or began with a snapshot, so its"
                     + " blocks cannot rebuild it. Run 'grapevine ledger repair -c " + channel + "' with --backup, or"
                     + " with --snapshot and a snapshot of any peer. Both keep the intact private data");

@@ -113,7 +113,7 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
         try (BlockStore rows = BlockStore.open(channel, scratch)) {
             Salvage salvage = Salvage.of(database, rows, progress);
             if (salvage.lacksFirstBlocks()) {
-                beginning.requireLater(channel);
+                Beginning.requireLater(beginning, channel);
             }
             // The rows that were found have taken space that was not known before.
             rows.writeFiles(RocksTables::flush);
