@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What the new database of a repair contains before the damaged ledger's blocks are added. */
+/** A repair fills its new database from a beginning, and then adds the damaged ledger's blocks. */
 public sealed interface Beginning {
     /** The ledger is rebuilt from its genesis block. */
     Beginning GENESIS = new Genesis();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a repair has done to one ledger.
+ * This record reports the result of repairing one ledger.
  *
  * @param rebuilt false if the ledger was intact and has stayed in place
  * @param first the first block that the ledger has now
