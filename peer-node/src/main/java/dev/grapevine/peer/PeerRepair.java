@@ -45,7 +45,7 @@ record PeerRepair(PeerOptions options, LedgerDirectory ledgers, NodeChannels cha
                                     .isEmpty())) {
                 awaitTheRest(open.get(), ledger, TimeUnit.SECONDS.toNanos(request.getWaitSeconds()), progress);
             }
-            return Repairs.finish(ledgers, channel, ledger);
+            return Repairs.finish(ledgers, channel, ledger, ledger.getRebuilt() || open.isPresent());
         });
     }
 

@@ -48,7 +48,7 @@ public final class Repairs {
             LedgerDirectory ledgers = peer.claimLedgers();
             result.set(each(options, ledgers, request, channel -> {
                 RepairOutcome outcome = closed(options, ledgers, channel, request, List.of(), progress);
-                return finish(ledgers, channel, describe(channel, outcome));
+                return finish(ledgers, channel, describe(channel, outcome), outcome.rebuilt());
             }));
         });
         return Objects.requireNonNull(result.get());
@@ -137,11 +137,17 @@ public final class Repairs {
         return ledger;
     }
 
-    /** Deletes the damaged files if nothing is lacking. Otherwise they stay, since an expert may get more out of them. */
-    static RepairedLedger finish(LedgerDirectory ledgers, ChannelId channel, RepairedLedger.Builder ledger)
+    /**
+     * Deletes the damaged files if nothing is lacking. Otherwise they stay, since an expert may get more out of them.
+     *
+     * @param isCounted whether this repair has counted what is missing; the check of an intact, closed ledger does not
+     */
+    static RepairedLedger finish(
+            LedgerDirectory ledgers, ChannelId channel, RepairedLedger.Builder ledger, boolean isCounted)
             throws IOException {
         Replacement replacement = Replacement.of(ledgers.database(channel));
-        if (ledger.getFailure().isEmpty()
+        if (isCounted
+                && ledger.getFailure().isEmpty()
                 && ledger.getMissingSets() == 0
                 && ledger.getHeight() >= ledger.getFormerHeight()) {
             replacement.deleteReplaced();

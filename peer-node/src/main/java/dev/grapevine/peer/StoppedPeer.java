@@ -198,7 +198,7 @@ public final class StoppedPeer {
                 .run(Beginning.GENESIS, neededHeight, Progress.announcing(LOG::warn));
         outcome.deviation()
                 .ifPresent(how -> LOG.warn("A repair has changed the results: channel={} reason={}", channel, how));
-        Repairs.finish(ledgers, channel, Repairs.describe(channel, outcome));
+        Repairs.finish(ledgers, channel, Repairs.describe(channel, outcome), outcome.rebuilt());
         return outcome;
     }
 

@@ -202,6 +202,19 @@ class StoppedPeerTest {
     }
 
     @Test
+    void aRepairThatHasNotCountedWhatIsMissingKeepsEarlierDamagedFiles() throws IOException {
+        takeOverAndFlush();
+        Path kept = Files.createDirectory(data.resolve("ledgers/lab/replaced-1"));
+        RepairRequest request = RepairRequest.newBuilder().setChannel("lab").build();
+
+        assertThat(Repairs.ofStopped(options(), request, Progress.NONE)
+                        .getLedgers(0)
+                        .getKeptList())
+                .hasSize(1);
+        assertThat(kept).exists();
+    }
+
+    @Test
     void aRepairThatCannotBeginLeavesTheChannelOpen() throws IOException {
         takeOverAndFlush();
         try (LedgerDirectory ledgers = LedgerDirectory.open(data.resolve("ledgers"), Meters.NONE);
