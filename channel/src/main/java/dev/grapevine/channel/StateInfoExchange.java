@@ -7,11 +7,14 @@ import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.gossip.CountedHold;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MalformedMessageException;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.StateInfoDigest;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -100,13 +103,38 @@ final class StateInfoExchange {
     /** Answers a request: everything for our own organisation; for others without our peers that have no external endpoint. */
     void answer(ReceivedMessage request) {
         if (allows(request)) {
-            boolean ownOrganisation =
-                    request.sender().mspId().equals(ports.self().mspId());
+            MspId organisation = request.sender().mspId();
+            boolean ownOrganisation = organisation.equals(ports.self().mspId());
             respond(
                     request,
                     cache.all().stream()
-                            .filter(element -> ownOrganisation || isPublic(StateInfoCache.subject(element))));
+                            .filter(element -> ownOrganisation || isPublic(StateInfoCache.subject(element)))
+                            .sorted(Comparator.comparing(
+                                    element -> acquaintance(StateInfoCache.subject(element), organisation))));
         }
+    }
+
+    /**
+     * How likely a requester is to have a peer's identity, the likeliest first. A Go peer stops reading a snapshot at the first peer whose
+     * identity it lacks. It may lack a dead peer's identity for good, because we can pass on only the identities that we have pulled.
+     */
+    private enum Acquaintance {
+        RESPONDER,
+        ALIVE_IN_EITHER_ORGANISATION,
+        ALIVE_ELSEWHERE,
+        DEAD
+    }
+
+    private Acquaintance acquaintance(PkiId peer, MspId requester) {
+        if (peer.equals(ports.self().pkiId())) {
+            return Acquaintance.RESPONDER;
+        }
+        if (!ports.membership().isAlive(peer)) {
+            return Acquaintance.DEAD;
+        }
+        return ports.isOwnOrganisation(peer) || ports.organisationOf(peer).equals(Optional.of(requester))
+                ? Acquaintance.ALIVE_IN_EITHER_ORGANISATION
+                : Acquaintance.ALIVE_ELSEWHERE;
     }
 
     /** Answers a digest with what its sender lacks, if anything. */

@@ -54,6 +54,28 @@ class StateInfoExchangeTest extends StateInfoFixture {
         assertThat(subjects(snapshotFor(peer, colleague).get(0))).contains(hidden.id());
     }
 
+    /** A Go peer stops reading a snapshot at the first peer whose identity it lacks, and may never get the identity of a dead peer. */
+    @Test
+    void aSnapshotBeginsWithThePeersThatTheRequesterIsSureToKnow() {
+        FakePeer dead = joined(ORG1, "dead");
+        FakePeer foreigner = joined(ORG2, "foreigner");
+        FakePeer colleague = joined(ORG1, "colleague");
+        FakePeer peer = joined(ORG1, "a");
+        network.acquaint();
+        network.runFor(Duration.ofSeconds(10));
+        for (FakePeer changed : List.of(dead, foreigner, colleague, peer)) {
+            changed.channel(CHANNEL).updateLedgerHeight(7);
+            network.runFor(Duration.ofSeconds(10));
+        }
+        peer.membership.dies(dead.id());
+
+        assertThat(subjects(snapshotFor(peer, colleague).get(0)))
+                .containsExactly(peer.id(), colleague.id(), foreigner.id(), dead.id());
+        assertThat(subjects(snapshotFor(peer, foreigner).get(0)))
+                .startsWith(peer.id())
+                .endsWith(dead.id());
+    }
+
     @Test
     void aRequestWithAMacThatIsNotItsSendersIsDropped() {
         FakePeer peer = joined(ORG1, "a");
