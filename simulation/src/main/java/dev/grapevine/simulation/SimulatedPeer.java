@@ -26,6 +26,7 @@ import dev.grapevine.state.Ledger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One peer of a simulation, which can crash and come back with what it had on its disk. */
@@ -36,9 +37,9 @@ public final class SimulatedPeer {
     private final int number;
     private final SigningIdentity identity;
     private final String address;
-    private final PeerSettings settings;
     private final ChainChecker checker;
     private final SimulatedMeters meters = new SimulatedMeters();
+    private PeerSettings settings;
     private IncarnationStore incarnations = IncarnationStore.inMemory();
     private Machine machine = Machine.PERFECT;
     private @Nullable Behaviour behaviour;
@@ -62,6 +63,11 @@ public final class SimulatedPeer {
     /** Gives it another machine, from its next start on. */
     public void runOn(Machine newMachine) {
         machine = newMachine;
+    }
+
+    /** Changes its settings, from its next start on. */
+    void reconfigure(UnaryOperator<PeerSettings> change) {
+        settings = change.apply(settings);
     }
 
     /** Makes it Byzantine, from its next start on. */
