@@ -3,6 +3,8 @@ package dev.grapevine.interop.lab;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,6 +83,16 @@ public final class GrapevineNode extends LabPeer {
     /** Starts Fabric's own peer in its place. */
     public void startGoPeer() {
         launch(List.of(FabricPrograms.required().binary("peer").toString(), "node", "start"));
+        // A Go peer opens its operations endpoint first.
+        Await.until(PATIENCE, "the Go peer listens; see " + logFile(network, name()), () -> isUp() && listens());
+    }
+
+    private boolean listens() {
+        try (Socket unused = new Socket(InetAddress.getLoopbackAddress(), listeningPort())) {
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
     }
 
     private void launch(List<String> program) {
