@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param members other peers it sees in the channel
  */
 public record PeerStatus(long height, boolean leader, int members) {
+    private static final String LOOPBACK = "127.0.0.1";
     private static final String HEIGHT = "ledger_blockchain_height";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final HttpClient HTTP =
@@ -22,8 +23,13 @@ public record PeerStatus(long height, boolean leader, int members) {
 
     /** Asks; empty if it does not answer. */
     public static Optional<PeerStatus> of(int operationsPort, String channel) {
+        return of(LOOPBACK, operationsPort, channel);
+    }
+
+    /** Asks a peer at another address. */
+    public static Optional<PeerStatus> of(String host, int operationsPort, String channel) {
         String label = '"' + channel + '"';
-        return metrics(operationsPort)
+        return metrics(host, operationsPort)
                 .map(metrics -> new PeerStatus(
                         sum(metrics, HEIGHT, label), sum(metrics, "gossip_leader_election_leader", label) > 0, (int)
                                 sum(metrics, "gossip_membership_total_peers_known", label)));
@@ -31,11 +37,13 @@ public record PeerStatus(long height, boolean leader, int members) {
 
     /** The sum of the heights of a peer's channels; 0 if the peer does not answer. */
     public static long blocksOfAllChannels(int operationsPort) {
-        return metrics(operationsPort).map(metrics -> sum(metrics, HEIGHT, "")).orElse(0L);
+        return metrics(LOOPBACK, operationsPort)
+                .map(metrics -> sum(metrics, HEIGHT, ""))
+                .orElse(0L);
     }
 
-    private static Optional<String> metrics(int operationsPort) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operationsPort + "/metrics"))
+    private static Optional<String> metrics(String host, int operationsPort) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host + ":" + operationsPort + "/metrics"))
                 .timeout(TIMEOUT)
                 .build();
         try {

@@ -7,6 +7,7 @@ import dev.grapevine.cli.Laboratory;
 import dev.grapevine.cli.Output;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
+import dev.grapevine.laboratory.bench.processes.ProcessesCommand;
 import dev.grapevine.simulation.bench.BenchSettings;
 import dev.grapevine.simulation.bench.Benchmark;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "Without a scenario, it lists the scenarios. A run takes one to three minutes."
                     + " docs/performance.md explains the results."
         },
-        subcommands = {ValidateCommand.class, ChannelsCommand.class, HistoryCommand.class},
+        subcommands = {ValidateCommand.class, ChannelsCommand.class, HistoryCommand.class, ProcessesCommand.class},
         mixinStandardHelpOptions = true)
 public final class BenchCommand implements Callable<Integer> {
     private static final int MAX_PEERS = 200;

@@ -13,7 +13,9 @@ import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -22,15 +24,31 @@ import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 
 /** A peer in a process of its own, whichever program it is: it is configured by Fabric's variables, and asked as Fabric's tools ask. */
-final class MeasuredPeer implements AutoCloseable {
+public final class MeasuredPeer implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 300;
     private static final long LOOK_NANOS = 25_000_000;
 
     private final ValidChains chain;
     private final Path own;
     private final NodeProcess process;
-    private final int port;
-    private final int operations;
+    private final Place place;
+
+    /**
+     * Where a peer listens.
+     *
+     * @param number which peer of the first organisation it is
+     */
+    public record Place(int number, InetAddress address, int port, int chaincodePort, int operationsPort) {
+        /** Returns free ports of the loopback interface. */
+        public static Place local(int number) throws IOException {
+            return new Place(number, InetAddress.getByName("127.0.0.1"), Ports.free(), Ports.free(), Ports.free());
+        }
+
+        /** Returns the name that others dial, which the peer's TLS certificate must have. */
+        public String host() {
+            return address.isLoopbackAddress() ? "localhost" : address.getHostAddress();
+        }
+    }
 
     /**
      * Starts it.
@@ -39,44 +57,63 @@ final class MeasuredPeer implements AutoCloseable {
      * @param data a new folder for its ledger
      */
     MeasuredPeer(ValidChains chain, List<String> command, Path data) throws IOException {
+        this(chain, command, data, Place.local(0), Map.of());
+    }
+
+    /**
+     * Starts one of several peers.
+     *
+     * @param overrides variables that replace those of a single peer
+     */
+    public MeasuredPeer(
+            ValidChains chain, List<String> command, Path data, Place place, Map<String, String> overrides) {
         this.chain = chain;
-        this.own = chain.material().peer(1, 0);
-        this.port = Ports.free();
-        this.operations = Ports.free();
-        this.process = new NodeProcess("the peer", command, variables(data, Ports.free()), data.resolve("log"));
+        this.own = chain.material().peer(1, place.number());
+        this.place = place;
+        Map<String, String> variables = new HashMap<>(variables(data));
+        variables.putAll(overrides);
+        this.process = new NodeProcess("peer" + place.number(), command, variables, data.resolve("log"));
         process.start();
     }
 
-    private Map<String, String> variables(Path data, int chaincodePort) {
+    private Map<String, String> variables(Path data) {
         return """
             CORE_PEER_ID=measured
             CORE_PEER_LOCALMSPID=%1$s
             CORE_PEER_MSPCONFIGPATH=%2$s/msp
-            CORE_PEER_ADDRESS=localhost:%3$d
-            CORE_PEER_LISTENADDRESS=127.0.0.1:%3$d
-            CORE_PEER_CHAINCODEADDRESS=localhost:%4$d
-            CORE_PEER_CHAINCODELISTENADDRESS=127.0.0.1:%4$d
+            CORE_PEER_ADDRESS=%7$s:%3$d
+            CORE_PEER_LISTENADDRESS=%8$s:%3$d
+            CORE_PEER_CHAINCODEADDRESS=%7$s:%4$d
+            CORE_PEER_CHAINCODELISTENADDRESS=%8$s:%4$d
             CORE_PEER_FILESYSTEMPATH=%5$s
             CORE_LEDGER_SNAPSHOTS_ROOTDIR=%5$s/snapshots
             CORE_PEER_TLS_ENABLED=true
             CORE_PEER_TLS_CERT_FILE=%2$s/tls/server.crt
             CORE_PEER_TLS_KEY_FILE=%2$s/tls/server.key
             CORE_PEER_TLS_ROOTCERT_FILE=%2$s/tls/ca.crt
-            CORE_PEER_GOSSIP_BOOTSTRAP=localhost:%3$d
-            CORE_PEER_GOSSIP_ENDPOINT=localhost:%3$d
-            CORE_PEER_GOSSIP_EXTERNALENDPOINT=localhost:%3$d
+            CORE_PEER_GOSSIP_BOOTSTRAP=%7$s:%3$d
+            CORE_PEER_GOSSIP_ENDPOINT=%7$s:%3$d
+            CORE_PEER_GOSSIP_EXTERNALENDPOINT=%7$s:%3$d
             CORE_PEER_GOSSIP_USELEADERELECTION=false
             CORE_PEER_GOSSIP_ORGLEADER=true
-            CORE_OPERATIONS_LISTENADDRESS=127.0.0.1:%6$d
+            CORE_OPERATIONS_LISTENADDRESS=%8$s:%6$d
             CORE_METRICS_PROVIDER=prometheus
-            """.formatted(NetworkMaterial.mspId(1), own, port, chaincodePort, data, operations)
+            """.formatted(
+                        NetworkMaterial.mspId(1),
+                        own,
+                        place.port(),
+                        place.chaincodePort(),
+                        data,
+                        place.operationsPort(),
+                        place.host(),
+                        place.address().getHostAddress())
                 .lines()
                 .map(line -> line.split("=", 2))
                 .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
     }
 
     /** Has it join the channel as soon as it answers. */
-    void join(ChannelId channel) {
+    public void join(ChannelId channel) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (true) {
             try (Connection connection = connect("Admin")) {
@@ -92,10 +129,12 @@ final class MeasuredPeer implements AutoCloseable {
         }
     }
 
-    /** @param user of the peer's organisation */
-    Connection connect(String user) {
+    /** Connects as a user of the peer's organisation. */
+    public Connection connect(String user) {
         return Connection.open(
-                "localhost:" + port, chain.user(user), new TlsFiles(own.resolve("tls/ca.crt"), null, null));
+                place.host() + ":" + place.port(),
+                chain.user(user),
+                new TlsFiles(own.resolve("tls/ca.crt"), null, null));
     }
 
     /** Fails unless the peer has found all transactions of a block in the first channel valid. */
@@ -117,7 +156,11 @@ final class MeasuredPeer implements AutoCloseable {
         if (!process.isAlive()) {
             throw new CommandFailure("the peer has exited; its log says:\n" + process.lastWords());
         }
-        return PeerStatus.blocksOfAllChannels(operations);
+        return PeerStatus.blocksOfAllChannels(place.operationsPort());
+    }
+
+    public NodeProcess process() {
+        return process;
     }
 
     /** Starts to measure the load of the process. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of benchmarks that run a peer in a process of its own. */
-final class MeasuredProgram {
+public final class MeasuredProgram {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
@@ -39,13 +39,16 @@ final class MeasuredProgram {
 
     /** The command line of the peer. A Grapevine peer runs with the options that this process has. */
     List<String> command(Path data) throws IOException {
+        return command(program, data, ManagementFactory.getRuntimeMXBean().getInputArguments());
+    }
+
+    /** Returns the command line of a binary, or without one that of a Grapevine peer with these JVM options. */
+    public static List<String> command(@Nullable String program, Path data, List<String> javaOptions)
+            throws IOException {
         if (program != null) {
             return List.of(program, "node", "start");
         }
         Path config = Files.writeString(data.resolve("core.yaml"), "peer: {}\n");
-        return NodeProcess.java(
-                Grapevine.class,
-                ManagementFactory.getRuntimeMXBean().getInputArguments(),
-                List.of("node", "start", "--config", config.toString()));
+        return NodeProcess.java(Grapevine.class, javaOptions, List.of("node", "start", "--config", config.toString()));
     }
 }

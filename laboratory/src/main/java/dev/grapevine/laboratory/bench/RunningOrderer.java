@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The development orderer in this process, serving the chains of a benchmark over TLS. */
-final class RunningOrderer implements AutoCloseable {
+public final class RunningOrderer implements AutoCloseable {
     private static final int WARM_UP_BLOCKS = 500;
 
     private final ValidChains chains;
@@ -23,8 +23,8 @@ final class RunningOrderer implements AutoCloseable {
     private final DevelopmentOrderer orderer;
     private final OrdererServer server;
 
-    /** @param folder has the blocks; {@code chains} has the keys and the address */
-    RunningOrderer(ValidChains chains, Path folder) throws IOException {
+    /** Serves the blocks in {@code folder}, with the keys and at the address of {@code chains}. */
+    public RunningOrderer(ValidChains chains, Path folder) throws IOException {
         this.chains = chains;
         try {
             orderer = DevelopmentOrderer.open(folder, chains.orderer(), SignatureProvider.fastest());

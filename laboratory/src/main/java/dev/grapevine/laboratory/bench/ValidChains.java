@@ -27,13 +27,15 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.Envelope;
 
 /**
  * Channels of two organisations whose blocks hold nothing but valid transactions, with all keys, in a folder. Block 0 is the genesis
  * block and block 1 defines the chaincode. Each later transaction reads a key that does not exist, and writes keys of its own.
  */
-record ValidChains(Path folder, NetworkMaterial material) {
-    static final ChannelId FIRST = new ChannelId("measured");
+public record ValidChains(Path folder, NetworkMaterial material) {
+    public static final ChannelId FIRST = new ChannelId("measured");
+    private static final String CHAINCODE = "assets";
     private static final SignatureProvider PROVIDER = SignatureProvider.fastest();
 
     /**
@@ -51,7 +53,7 @@ record ValidChains(Path folder, NetworkMaterial material) {
         }
     }
 
-    ValidChains(Path folder) {
+    public ValidChains(Path folder) {
         this(folder, new NetworkMaterial(folder));
     }
 
@@ -103,9 +105,9 @@ record ValidChains(Path folder, NetworkMaterial material) {
         private long next;
 
         Blocks(ChannelId channel, Block genesis, Load load, List<SigningIdentity> clients) {
-            List<SigningIdentity> endorsers = List.of(identity(1), identity(2));
+            List<SigningIdentity> endorsers = endorsers();
             this.users = clients.stream()
-                    .map(client -> new DefinedChaincode(channel, "assets", client, endorsers))
+                    .map(client -> new DefinedChaincode(channel, CHAINCODE, client, endorsers))
                     .toList();
             this.last = genesis;
             this.load = load;
@@ -133,12 +135,27 @@ record ValidChains(Path folder, NetworkMaterial material) {
 
         private ByteString transaction(long number) {
             DefinedChaincode chaincode = users.get((int) (number % users.size()));
-            ChaincodeChanges changes = chaincode.changes().read(newKey(), null);
-            for (int write = 0; write < load.writes(); write++) {
-                changes.write(newKey(), newValue(load.valueBytes()));
-            }
-            return chaincode.transaction(changes).toByteString();
+            return ValidChains.transaction(chaincode, load.writes(), load.valueBytes())
+                    .toByteString();
         }
+    }
+
+    /** Returns the chaincode as a client uses it. */
+    public DefinedChaincode chaincode(ChannelId channel, SigningIdentity client) {
+        return new DefinedChaincode(channel, CHAINCODE, client, endorsers());
+    }
+
+    private List<SigningIdentity> endorsers() {
+        return List.of(identity(1), identity(2));
+    }
+
+    /** Returns a valid transaction that reads a key that does not exist, and writes random values to new keys. */
+    public static Envelope transaction(DefinedChaincode chaincode, int writes, int valueBytes) {
+        ChaincodeChanges changes = chaincode.changes().read(newKey(), null);
+        for (int write = 0; write < writes; write++) {
+            changes.write(newKey(), newValue(valueBytes));
+        }
+        return chaincode.transaction(changes);
     }
 
     static String newKey() {
@@ -151,7 +168,7 @@ record ValidChains(Path folder, NetworkMaterial material) {
         return UnsafeByteOperations.unsafeWrap(value);
     }
 
-    Path genesis(ChannelId channel) {
+    public Path genesis(ChannelId channel) {
         return folder.resolve(channel.equals(FIRST) ? "genesis.block" : channel.name() + ".block");
     }
 
@@ -164,7 +181,7 @@ record ValidChains(Path folder, NetworkMaterial material) {
         return NetworkMaterial.identity(material.orderer(), NetworkMaterial.ORDERERS, PROVIDER);
     }
 
-    X509SigningIdentity user(String name) {
+    public X509SigningIdentity user(String name) {
         return NetworkMaterial.identity(material.user(name), NetworkMaterial.mspId(1), PROVIDER);
     }
 
@@ -174,7 +191,7 @@ record ValidChains(Path folder, NetworkMaterial material) {
     }
 
     /** Where its ordering node has to listen: peers learn that from the genesis block. */
-    Endpoint endpoint() {
+    public Endpoint endpoint() {
         Block genesis = Input.block(genesis(FIRST));
         return ChannelConfig.ofBlock(genesis, PROVIDER)
                 .value()

@@ -1,0 +1,127 @@
+package dev.grapevine.laboratory.bench.processes;
+
+import dev.grapevine.simulation.bench.ProcessLoad;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The phases of one mode, from the first block to the restarts, and their figures. */
+final class ModeRun {
+    private final Plan plan;
+    private final Optional<Namespaces> namespaces;
+    private final Organisation organisation;
+    private final Traffic traffic;
+    private final Consumer<String> progress;
+    private final Map<String, Object> figures;
+
+    /** Prepares a run that adds each phase's figures to the given map, so that a later failure does not lose them. */
+    ModeRun(
+            Plan plan,
+            Optional<Namespaces> namespaces,
+            Organisation organisation,
+            Traffic traffic,
+            Consumer<String> progress,
+            Map<String, Object> figures) {
+        this.plan = plan;
+        this.namespaces = namespaces;
+        this.organisation = organisation;
+        this.traffic = traffic;
+        this.progress = progress;
+        this.figures = figures;
+    }
+
+    void blocks() {
+        organisation.settle(traffic.height());
+        progress.accept("measuring " + plan.cold + " cold blocks");
+        figures.put("cold", phase(plan.cold));
+        figures.put("block_bytes", traffic.blockBytes());
+        progress.accept("warming up with " + plan.warmUp + " blocks");
+        traffic.fast(plan.warmUp, organisation.peers());
+        organisation.settle(traffic.height());
+        progress.accept("measuring " + plan.warm + " warm blocks");
+        figures.put("warm", phase(plan.warm));
+    }
+
+    private Map<String, Object> phase(int blocks) {
+        List<WatchedPeer> peers = organisation.peers();
+        List<ProcessHandle> processes =
+                peers.stream().map(peer -> peer.process().handle()).toList();
+        List<ProcessLoad> loads = processes.stream().map(ProcessLoad::new).toList();
+        ProcessLoad driver = new ProcessLoad(ProcessHandle.current());
+        Optional<Long> sentBefore = namespaces.map(Namespaces::bytesSentToPeers);
+
+        Delays delays = traffic.steady(blocks, peers);
+
+        double commits = (double) blocks * peers.size();
+        Map<String, Object> phase = new LinkedHashMap<>();
+        phase.put("p50_ms", delays.percentileMillis(50));
+        phase.put("p99_ms", delays.percentileMillis(99));
+        phase.put("max_ms", delays.longestMillis());
+        phase.put("cpu_ms", loads.stream().mapToDouble(ProcessLoad::ownSeconds).sum() * 1e3 / commits);
+        phase.put("busy_cores", (driver.ownSeconds() + driver.otherSeconds()) / driver.seconds());
+        namespaces.ifPresent(links -> phase.put(
+                "sent_per_byte",
+                (links.bytesSentToPeers() - sentBefore.orElseThrow()) / (commits * traffic.blockBytes())));
+        phase.put(
+                "anonymous_mib",
+                processes.stream().mapToDouble(Linux::anonymousMebibytes).sum() / peers.size());
+        phase.put(
+                "peak_mib",
+                loads.stream().mapToDouble(ProcessLoad::peakMebibytes).sum() / peers.size());
+        return phase;
+    }
+
+    void failures(LeaderTrials trials) {
+        if (plan.kills > 0 && namespaces.isPresent()) {
+            progress.accept("killing the leader");
+            figures.put("killed_leader_s", trials.kill(plan.kills, namespaces.get()));
+        }
+        if (plan.freezes > 0) {
+            progress.accept("freezing the leader");
+            figures.put("frozen_leader_s", trials.freeze(plan.freezes));
+        }
+    }
+
+    /**
+     * Restarts one peer while all others are stopped. Its disk space is measured last: by then it has replayed its write-ahead log, and a clean stop
+     * has released what was preallocated.
+     */
+    void restarts() {
+        if (plan.starts == 0) {
+            return;
+        }
+        progress.accept("restarting a peer");
+        WatchedPeer peer = organisation.peers().stream()
+                .filter(each -> each.process().isAlive())
+                .findFirst()
+                .orElseThrow();
+        organisation.close();
+        List<Long> elapsed = new ArrayList<>();
+        List<Long> cpu = new ArrayList<>();
+        for (int done = 0; done < plan.starts; done++) {
+            long start = System.nanoTime();
+            peer.process().start();
+            peer.awaitAnswer();
+            elapsed.add(System.nanoTime() - start);
+            cpu.add(peer.process()
+                    .handle()
+                    .info()
+                    .totalCpuDuration()
+                    .map(Duration::toNanos)
+                    .orElseThrow());
+            organisation.close();
+        }
+        figures.put("start_cpu_s", medianSeconds(cpu));
+        figures.put("first_answer_s", medianSeconds(elapsed));
+        double blockBytes = (double) traffic.blockBytes() * (traffic.height() - Workload.FIRST_BLOCK);
+        figures.put("disk_per_byte", Linux.bytesOnDisk(peer.ledger()) / blockBytes);
+    }
+
+    private static double medianSeconds(List<Long> nanos) {
+        return new Delays(nanos.stream().mapToLong(Long::longValue)).percentileMillis(50) / 1e3;
+    }
+}

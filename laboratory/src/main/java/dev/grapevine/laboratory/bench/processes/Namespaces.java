@@ -1,0 +1,103 @@
+package dev.grapevine.laboratory.bench.processes;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.laboratory.bench.MeasuredPeer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A network namespace for each peer, joined by veth pairs to a bridge in the driver's namespace, as a container engine does it. The namespaces
+ * last until the driver exits.
+ */
+final class Namespaces {
+    /** This range is reserved for benchmarks (RFC 2544). */
+    private static final String SUBNET = "198.18.0.";
+
+    private static final int BRIDGE_HOST = 254;
+    /** The address of the driver and the orderer. */
+    static final String HUB = SUBNET + BRIDGE_HOST;
+
+    private static final List<String> IP = List.of("ip", "-batch", "-");
+
+    /** Each of these processes keeps one namespace alive while its peer is down. It exits when the driver's end of its pipe closes. */
+    private final List<Process> holders = new ArrayList<>();
+
+    private final int peers;
+
+    Namespaces(int peers) throws IOException {
+        this.peers = peers;
+        if (Files.readAllLines(Path.of("/proc/net/route")).size() > 1) {
+            throw new CommandFailure("the driver's network namespace is in use, so no links are added to it");
+        }
+        Linux.run(IP, "link add name hub type bridge\n" + configuration("hub", BRIDGE_HOST));
+        for (int peer = 0; peer < peers; peer++) {
+            holders.add(hold());
+            Linux.run(IP, """
+                link add name veth%1$d type veth peer name eth0 netns %2$d
+                link set dev veth%1$d master hub up
+                """.formatted(peer, holders.get(peer).pid()));
+            Linux.run(inside(peer, IP), configuration("eth0", peer + 1));
+        }
+    }
+
+    private static Process hold() throws IOException {
+        Process holder = new ProcessBuilder("unshare", "--net", "sh", "-c", "echo; exec cat").start();
+        if (holder.getInputStream().read() < 0) {
+            throw new CommandFailure("cannot create a network namespace: unshare has exited");
+        }
+        return holder;
+    }
+
+    /**
+     * Neighbours are permanent for two reasons. Learned entries of all namespaces count against one limit of the host, and a failed ARP request
+     * would tell a peer that an address has vanished.
+     */
+    private String configuration(String device, int host) {
+        String neighbours = IntStream.concat(IntStream.rangeClosed(1, peers), IntStream.of(BRIDGE_HOST))
+                .filter(other -> other != host)
+                .mapToObj(other -> "neighbour add %s%d lladdr %s dev %s nud permanent\n"
+                        .formatted(SUBNET, other, mac(other), device))
+                .collect(Collectors.joining());
+        return """
+            link set dev lo up
+            link set dev %1$s address %2$s up
+            address add %3$s%4$d/24 dev %1$s
+            """.formatted(device, mac(host), SUBNET, host) + neighbours;
+    }
+
+    private static String mac(int host) {
+        return "02:00:00:00:00:%02x".formatted(host);
+    }
+
+    MeasuredPeer.Place place(int peer) throws IOException {
+        return new MeasuredPeer.Place(peer, InetAddress.getByName(SUBNET + (peer + 1)), 7051, 7052, 9443);
+    }
+
+    /** Returns a command that runs in a peer's namespace. */
+    List<String> inside(int peer, List<String> command) {
+        return Linux.prefixed(
+                List.of("nsenter", "--net=/proc/" + holders.get(peer).pid() + "/ns/net"), command);
+    }
+
+    /** Takes a peer off the bridge, so that packets to its address are dropped without an answer. */
+    void disconnect(int peer) {
+        Linux.run(IP, "link set dev veth" + peer + " nomaster\n");
+    }
+
+    void reconnect(int peer) {
+        Linux.run(IP, "link set dev veth" + peer + " master hub\n");
+    }
+
+    /** Returns the bytes that the orderer, the driver and the peers have sent to all peers so far, with their packet headers. */
+    long bytesSentToPeers() {
+        return holders.stream()
+                .mapToLong(holder -> Linux.receivedBytes(holder.toHandle(), "eth0"))
+                .sum();
+    }
+}

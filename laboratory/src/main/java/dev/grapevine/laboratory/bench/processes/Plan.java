@@ -1,0 +1,98 @@
+package dev.grapevine.laboratory.bench.processes;
+
+import dev.grapevine.cli.WrongUsage;
+import picocli.CommandLine.Option;
+
+/** The options that set the size of the network and the length of each phase. */
+final class Plan {
+    private static final int MAX_PEERS = 100;
+    private static final int MAX_TRANSACTIONS = 500;
+
+    @Option(
+            names = "--peers",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "Number of peers (${DEFAULT-VALUE}; 2 to " + MAX_PEERS + ").")
+    int peers;
+
+    @Option(
+            names = "--transactions",
+            paramLabel = "N",
+            defaultValue = "" + Workload.USUAL_TRANSACTIONS,
+            description = "Transactions in each block (${DEFAULT-VALUE}; at most " + MAX_TRANSACTIONS + "). Fewer"
+                    + " transactions get larger random values, so that a block keeps its 100 KB. More make it larger.")
+    int transactions;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "R",
+            defaultValue = "4",
+            description = "Blocks per second, except in the warm-up (${DEFAULT-VALUE}).")
+    double rate;
+
+    @Option(
+            names = "--cold",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Blocks that are measured first (${DEFAULT-VALUE}).")
+    int cold;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "N",
+            defaultValue = "400",
+            description = "Blocks that follow unmeasured, as fast as the peers commit them (${DEFAULT-VALUE}).")
+    int warmUp;
+
+    @Option(
+            names = "--warm",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Blocks that are measured after the warm-up (${DEFAULT-VALUE}).")
+    int warm;
+
+    @Option(
+            names = "--kills",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Trials in which the leader is killed and its address vanishes (${DEFAULT-VALUE}).")
+    int kills;
+
+    @Option(
+            names = "--freezes",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Trials in which the leader is frozen (${DEFAULT-VALUE}).")
+    int freezes;
+
+    @Option(
+            names = "--starts",
+            paramLabel = "N",
+            defaultValue = "3",
+            description =
+                    "Measured restarts of one peer (${DEFAULT-VALUE}). With 0, disk space is not measured either.")
+    int starts;
+
+    void check() {
+        if (peers < 2 || peers > MAX_PEERS) {
+            throw new WrongUsage("--peers must be 2 to " + MAX_PEERS);
+        }
+        if (transactions < 1 || transactions > MAX_TRANSACTIONS) {
+            throw new WrongUsage("--transactions must be 1 to " + MAX_TRANSACTIONS);
+        }
+        if (!Double.isFinite(rate) || rate <= 0) {
+            throw new WrongUsage("--rate must be more than 0");
+        }
+        if (cold < 1 || warm < 1) {
+            throw new WrongUsage("--cold and --warm must be at least 1");
+        }
+        if (warmUp < 0 || kills < 0 || freezes < 0 || starts < 0) {
+            throw new WrongUsage("--warm-up, --kills, --freezes and --starts must not be negative");
+        }
+    }
+
+    /** Returns the number of blocks before the trials. */
+    long blocks() {
+        return (long) cold + warmUp + warm;
+    }
+}

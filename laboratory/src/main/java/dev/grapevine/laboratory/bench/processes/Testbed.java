@@ -1,0 +1,104 @@
+package dev.grapevine.laboratory.bench.processes;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
+import dev.grapevine.crypto.generate.CertificateAuthority;
+import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.generate.IssuedCertificate;
+import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.laboratory.bench.MeasuredPeer;
+import dev.grapevine.laboratory.bench.ValidChains;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.orderer.etcdraft.ConfigMetadata;
+import org.hyperledger.fabric.protos.orderer.etcdraft.Consenter;
+import org.hyperledger.fabric.protos.orderer.etcdraft.Options;
+
+/**
+ * The addresses, keys and genesis block that all modes of a run share.
+ *
+ * @param namespaces empty if the peers share the loopback interface
+ */
+record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Optional<Namespaces> namespaces) {
+    static final String CHANNEL = ValidChains.FIRST.name();
+
+    private static final int MAX_BLOCK_BYTES = 10 << 20;
+    /** Only the chaincode's definition waits for this timeout. Every other block is cut by its number of transactions. */
+    private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(2);
+
+    static Testbed create(Path directory, Plan plan, boolean isolated) throws IOException {
+        Optional<Namespaces> namespaces = isolated ? Optional.of(new Namespaces(plan.peers)) : Optional.empty();
+        Endpoint orderer = new Endpoint(isolated ? Namespaces.HUB : "127.0.0.1", Ports.free());
+        ValidChains chain = new ValidChains(directory);
+        ChannelProfile profile = chain.material().generate(ValidChains.FIRST, 2, plan.peers, orderer.toString());
+        List<MeasuredPeer.Place> places = new ArrayList<>();
+        for (int peer = 0; peer < plan.peers; peer++) {
+            MeasuredPeer.Place place = isolated ? namespaces.orElseThrow().place(peer) : MeasuredPeer.Place.local(peer);
+            certify(chain.material().peer(1, peer), place.host());
+            places.add(place);
+        }
+        ByteString certificate = certify(chain.material().orderer(), orderer.host());
+        ChannelProfile channel = new ChannelProfile(
+                profile.channel(),
+                profile.application(),
+                profile.orderers(),
+                profile.consensusType(),
+                raft(orderer, certificate),
+                new BatchLimits(plan.transactions, MAX_BLOCK_BYTES, MAX_BLOCK_BYTES, BATCH_TIMEOUT),
+                profile.createdAt());
+        Files.write(chain.genesis(ValidChains.FIRST), GenesisBlock.of(channel).toByteArray());
+        return new Testbed(chain, List.copyOf(places), namespaces);
+    }
+
+    /** Replaces a node's TLS certificate with one for its address, and returns that certificate. */
+    private static ByteString certify(Path node, String host) throws IOException {
+        ByteString pem = ByteString.EMPTY;
+        try (Stream<Path> files = Files.list(node.resolve("../../tlsca"))) {
+            for (Path file : files.toList()) {
+                pem = pem.concat(ByteString.copyFrom(Files.readAllBytes(file)));
+            }
+        }
+        IssuedCertificate issued = CertificateAuthority.find(
+                        pem, Validity.startingNow(Instant.now()), new SecureRandom())
+                .orElseThrow()
+                .issueTls(node.getFileName().toString(), List.of(host));
+        Files.write(node.resolve("tls/server.crt"), issued.pem().toByteArray());
+        Files.write(node.resolve("tls/server.key"), issued.keyPem().toByteArray());
+        return issued.pem();
+    }
+
+    /** Describes a Raft cluster of one orderer, with the options of Fabric's sample configuration. */
+    private static ByteString raft(Endpoint orderer, ByteString certificate) {
+        return ConfigMetadata.newBuilder()
+                .addConsenters(Consenter.newBuilder()
+                        .setHost(orderer.host())
+                        .setPort(orderer.port())
+                        .setClientTlsCert(certificate)
+                        .setServerTlsCert(certificate))
+                .setOptions(Options.newBuilder()
+                        .setTickInterval("500ms")
+                        .setElectionTick(10)
+                        .setHeartbeatTick(1)
+                        .setMaxInflightBlocks(5)
+                        .setSnapshotIntervalSize(16 << 20))
+                .build()
+                .toByteString();
+    }
+
+    /** Returns the command that runs a peer at its place. */
+    List<String> command(int peer, List<String> program) {
+        List<String> mortal = Linux.mortal(program);
+        return namespaces.map(each -> each.inside(peer, mortal)).orElse(mortal);
+    }
+}

@@ -1,0 +1,139 @@
+package dev.grapevine.laboratory.bench.processes;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.client.BlockClient;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.OrdererClient;
+import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.laboratory.bench.ValidChains;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.hyperledger.fabric.protos.common.Envelope;
+
+/** Broadcasts the workload to an orderer block by block, and relates the peers' commit events to the broadcasts. */
+final class Traffic implements AutoCloseable {
+    /** The warm-up stays this many blocks ahead of the median peer, well within the ten blocks that a Go peer keeps for others to pull. */
+    private static final int WINDOW = 3;
+
+    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final Workload workload;
+    private final Duration interval;
+    private final Connection connection;
+    private final OrdererClient orderer;
+    private final List<Long> nanoTimes = new ArrayList<>();
+
+    /** Connects to an orderer whose chain has only its genesis block, and has the chaincode's definition ordered. */
+    Traffic(ValidChains chain, Workload workload, double blocksPerSecond) {
+        this.workload = workload;
+        this.interval = Duration.ofNanos((long) (NANOS_PER_SECOND / blocksPerSecond));
+        TlsFiles tls = new TlsFiles(chain.material().orderer().resolve("tls/ca.crt"), null, null);
+        this.connection = Connection.open(chain.endpoint().toString(), chain.user("User1"), tls);
+        Await.until("the orderer has not accepted the chaincode's definition", RETRY, this::define);
+        Await.until(
+                "the orderer has not cut the first block",
+                RETRY,
+                () -> BlockClient.ofOrderer(connection)
+                                .newest(Testbed.CHANNEL)
+                                .getHeader()
+                                .getNumber()
+                        > 0);
+        this.orderer = new OrdererClient(connection);
+    }
+
+    /** Fabric's orderer refuses transactions until it has elected itself. */
+    private boolean define() {
+        try (OrdererClient client = new OrdererClient(connection)) {
+            client.submit(workload.definition());
+            client.finish();
+            return true;
+        } catch (CommandFailure noLeader) {
+            return false;
+        }
+    }
+
+    /** Returns the number of the next block. */
+    int height() {
+        return Workload.FIRST_BLOCK + nanoTimes.size();
+    }
+
+    /** Returns the serialised size of a block of the workload as the orderer delivers it. The blocks differ by a few bytes. */
+    int blockBytes() {
+        return BlockClient.ofOrderer(connection)
+                .block(Testbed.CHANNEL, Workload.FIRST_BLOCK)
+                .getSerializedSize();
+    }
+
+    /** Broadcasts the transactions of the next block at once. */
+    void send() {
+        List<Envelope> transactions = workload.block(height());
+        nanoTimes.add(System.nanoTime());
+        transactions.forEach(orderer::submit);
+    }
+
+    /** Waits until the orderer has accepted everything. */
+    void finish() {
+        orderer.finish();
+    }
+
+    /** Sends blocks at the steady rate, whether or not the peers keep up, and returns their delays once all peers have them. */
+    Delays steady(int blocks, List<WatchedPeer> peers) {
+        int first = height();
+        long start = System.nanoTime();
+        for (int sent = 1; sent <= blocks; sent++) {
+            send();
+            Await.moment(start + sent * interval.toNanos());
+            peers.forEach(WatchedPeer::height);
+        }
+        return delaysFrom(first, peers);
+    }
+
+    /** Sends blocks at the steady rate until every peer has committed the first of them, and returns the delays of all. */
+    Delays untilBlocksFlow(List<WatchedPeer> peers) {
+        int first = height();
+        Await.until("blocks do not reach all peers", interval, () -> {
+            send();
+            return peers.stream().allMatch(peer -> peer.height() > first);
+        });
+        return delaysFrom(first, peers);
+    }
+
+    /** Sends blocks as fast as most peers commit them. A peer that has missed a block does not hold up the others. */
+    void fast(int blocks, List<WatchedPeer> peers) {
+        for (int sent = 0; sent < blocks; sent++) {
+            Await.until(
+                    "most peers have not committed block " + (height() - WINDOW),
+                    Duration.ofMillis(2),
+                    () -> peers.stream()
+                                    .filter(peer -> peer.height() > height() - WINDOW)
+                                    .count()
+                            > peers.size() / 2);
+            send();
+        }
+    }
+
+    private Delays delaysFrom(int first, List<WatchedPeer> peers) {
+        finish();
+        awaitHeight(peers, height());
+        return new Delays(peers.stream()
+                .flatMapToLong(peer -> IntStream.range(first, height())
+                        .mapToLong(block ->
+                                peer.commits().nanoTimeOf(block) - nanoTimes.get(block - Workload.FIRST_BLOCK))));
+    }
+
+    static void awaitHeight(List<WatchedPeer> peers, long height) {
+        for (WatchedPeer peer : peers) {
+            Await.until(
+                    peer.process().name() + " has not committed block " + (height - 1), () -> peer.height() >= height);
+        }
+    }
+
+    @Override
+    public void close() {
+        orderer.close();
+        connection.close();
+    }
+}
