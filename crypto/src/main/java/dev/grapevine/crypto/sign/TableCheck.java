@@ -49,8 +49,9 @@ final class TableCheck {
             reused.add(new PointSum());
         }
         List<PointSum> sums = reused.subList(0, claims.size());
+        BigInteger[] inverses = inversesOfS(claims);
         for (int index = 0; index < claims.size(); index++) {
-            collectTerms(generator, claims.get(index), sums.get(index));
+            collectTerms(generator, claims.get(index), inverses[index], sums.get(index));
         }
         PointSum.evaluate(sums);
         boolean[] proven = new boolean[claims.size()];
@@ -61,17 +62,39 @@ final class TableCheck {
         return proven;
     }
 
+    /** All claims share one inversion (Montgomery's trick). An s that is out of range counts as 1, so that it cannot spoil the others. */
+    private static BigInteger[] inversesOfS(List<Claim> claims) {
+        BigInteger[] inverses = new BigInteger[claims.size()];
+        BigInteger product = BigInteger.ONE;
+        for (int index = 0; index < inverses.length; index++) {
+            inverses[index] = product;
+            product = times(product, invertibleS(claims.get(index)));
+        }
+        BigInteger inverse = BigIntegers.modOddInverseVar(ORDER, product);
+        for (int index = inverses.length - 1; index >= 0; index--) {
+            inverses[index] = times(inverses[index], inverse);
+            inverse = times(inverse, invertibleS(claims.get(index)));
+        }
+        return inverses;
+    }
+
+    private static BigInteger invertibleS(Claim claim) {
+        BigInteger s = claim.signature().s();
+        return isScalar(s) ? s : BigInteger.ONE;
+    }
+
     /** A claim whose numbers are out of range gets no terms, and so no result. */
-    private static void collectTerms(Multiples generator, Claim claim, PointSum sum) {
+    private static void collectTerms(Multiples generator, Claim claim, BigInteger inverseOfS, PointSum sum) {
         sum.clear();
         BigInteger r = claim.signature().r();
-        BigInteger s = claim.signature().s();
-        if (isScalar(r) && isScalar(s) && claim.digest().size() == Sha256.LENGTH) {
-            BigInteger inverse = BigIntegers.modOddInverseVar(ORDER, s);
-            BigInteger digest = new BigInteger(1, claim.digest().toByteArray());
-            generator.addTo(sum, digest.multiply(inverse).mod(ORDER));
-            claim.key().addTo(sum, r.multiply(inverse).mod(ORDER));
+        if (isScalar(r) && isScalar(claim.signature().s()) && claim.digest().size() == Sha256.LENGTH) {
+            generator.addTo(sum, times(new BigInteger(1, claim.digest().toByteArray()), inverseOfS));
+            claim.key().addTo(sum, times(r, inverseOfS));
         }
+    }
+
+    private static BigInteger times(BigInteger first, BigInteger second) {
+        return first.multiply(second).mod(ORDER);
     }
 
     private static boolean isScalar(BigInteger number) {

@@ -232,6 +232,17 @@ class TableCheckTest {
     }
 
     @Test
+    void anSWithoutAnInverseDoesNotSpoilTheOtherClaimsOfItsBatch() {
+        Signed valid = KEY.signed(CurveKey.scalar(random), CurveKey.scalar(random));
+        for (BigInteger s : List.of(ZERO, ORDER)) {
+            Signed spoilt = new Signed(new EcdsaSignature(valid.signature().r(), s), valid.digest());
+
+            assertThat(TableCheck.prove(GENERATOR, List.of(valid.by(TABLE), spoilt.by(TABLE), valid.by(TABLE))))
+                    .containsExactly(true, false, true);
+        }
+    }
+
+    @Test
     void provesNothingWithANumberOutsideTheGroup() {
         Signed valid = KEY.signed(CurveKey.scalar(random), CurveKey.scalar(random));
         BigInteger r = valid.signature().r();
