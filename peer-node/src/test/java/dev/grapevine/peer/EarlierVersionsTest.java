@@ -65,6 +65,8 @@ class EarlierVersionsTest {
                 + " b38b8e24c6045c81e4696db41947bab415bfb7b2035cfbdd5f19b92a3880055b",
         "72075693, third, 10, 5170575f3b40ba9e34c9d492536b707071e9971e8157f4712f38d63edde746ff,"
                 + " 7c1cff0284c1809207048417ef683c39b239622bd666f08c4d2c42e287c1fe1c",
+        "129d1f18, third, 10, 5170575f3b40ba9e34c9d492536b707071e9971e8157f4712f38d63edde746ff,"
+                + " 7c1cff0284c1809207048417ef683c39b239622bd666f08c4d2c42e287c1fe1c",
     })
     void haveAllThatWasStoredAndGoOn(String version, ChannelId channel, int height, String hash, String commitHash)
             throws Exception {
@@ -124,7 +126,7 @@ class EarlierVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"72075693", "0e6a277f"})
+    @ValueSource(strings = {"72075693", "0e6a277f", "129d1f18"})
     void havePrivateDataAndIndexes(String version) throws Exception {
         RecordedNetwork.unpack("releases/" + version + ".zip", folder);
         PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
@@ -226,7 +228,7 @@ class EarlierVersionsTest {
                     SignedEnvelope.of(
                             channel,
                             HeaderType.ENDORSER_TRANSACTION,
-                            ByteString.copyFromUtf8("one more"),
+                            ByteString.copyFromUtf8("one more, which is stored compressed".repeat(100)),
                             administrator));
         } finally {
             orderer.shutdownNow();

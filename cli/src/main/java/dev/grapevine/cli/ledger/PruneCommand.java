@@ -97,7 +97,7 @@ final class PruneCommand implements Runnable {
                         result.getTransactions(),
                         size(result.getBlockBytes())));
         if (result.getHistoryBytes() > 0) {
-            lines.add(size(result.getHistoryBytes()) + " of that " + (dryRun ? "would stay" : "stay")
+            lines.add(size(result.getHistoryBytes()) + " of their values " + (dryRun ? "would stay" : "stay")
                     + " in the history of keys");
         }
         if (!result.getArchive().isEmpty()) {

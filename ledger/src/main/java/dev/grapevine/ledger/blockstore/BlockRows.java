@@ -9,6 +9,7 @@ import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LargeRows;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.proto.compression.CompressedBytes;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.large.LargeArrays;
 import java.io.IOException;
@@ -29,7 +30,9 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Reads and writes the rows of {@link Table#BLOCKS}. A large block also has a note with its size and header, so that it is charged to
+ * Reads and writes the rows of {@link Table#BLOCKS}. A row is a serialised block or its {@link CompressedBytes}.
+ *
+ * <p>A large block is not compressed. It has a note with its size and header, so that it is charged to
  * {@link LargeArrays} before it is read. All readers of a large block share one copy. Earlier versions wrote no notes, so a client's read
  * asks RocksDB for the size of a block that has none.
  */
@@ -54,7 +57,10 @@ final class BlockRows {
         long number = stored.getHeader().getNumber();
         int size = stored.getSerializedSize();
         if (size < LargeArrays.LARGE) {
-            batch.put(open.of(Table.BLOCKS), Keys.number(number), stored.toByteArray());
+            batch.put(
+                    open.of(Table.BLOCKS),
+                    Keys.number(number),
+                    CompressedBytes.compressIfSmaller(stored.toByteArray()));
             return;
         }
         byte[] header = stored.getHeader().toByteArray();
@@ -109,7 +115,7 @@ final class BlockRows {
     }
 
     /**
-     * Reads a row, which the caller must not change.
+     * Reads a serialised block, which the caller must not change.
      *
      * @throws MemoryShortException if there is no memory for it now
      * @throws IllegalStateException if the heap is too small for it
@@ -120,19 +126,39 @@ final class BlockRows {
             byte[] start = new byte[FIRST_READ_BYTES];
             size = database.use(open -> open.db().get(open.of(Table.BLOCKS), Keys.number(number), start));
             if (size <= start.length) {
-                return size < 0 ? Optional.empty() : Optional.of(Arrays.copyOf(start, size));
+                return size < 0 ? Optional.empty() : Optional.of(expand(number, Arrays.copyOf(start, size)));
             }
         }
         return read(number, size);
     }
 
     private Optional<byte[]> read(long number, int size) {
-        return size < LargeArrays.LARGE
-                ? database.get(Table.BLOCKS, Keys.number(number))
-                : readLarge(number, size, false);
+        return size < LargeArrays.LARGE ? readUncharged(number) : readLarge(number, size, false);
     }
 
-    /** Reads a row on a thread that may wait for memory. */
+    private Optional<byte[]> readUncharged(long number) {
+        return database.get(Table.BLOCKS, Keys.number(number)).map(row -> expand(number, row));
+    }
+
+    private byte[] expand(long number, byte[] row) {
+        try {
+            return CompressedBytes.expand(row);
+        } catch (InvalidProtocolBufferException e) {
+            throw database.damaged("block " + number + " does not decompress", e);
+        }
+    }
+
+    /** The size of a row as it is stored; 0 if there is no such row. */
+    int storedSize(long number) {
+        int size = largeSize(number);
+        return size > 0
+                ? size
+                : Math.max(
+                        0,
+                        database.use(open -> open.db().get(open.of(Table.BLOCKS), Keys.number(number), new byte[1])));
+    }
+
+    /** Reads a serialised block on a thread that may wait for memory. */
     Optional<byte[]> awaitRead(long number) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
@@ -168,7 +194,7 @@ final class BlockRows {
         int found = open.db().get(open.of(Table.BLOCKS), Keys.number(number), row);
         if (found != size) {
             // The block was pruned, or an earlier version has stored it again with other signatures after a rollback.
-            return database.get(Table.BLOCKS, Keys.number(number));
+            return readUncharged(number);
         }
         shared.put(number, new WeakReference<>(row));
         return Optional.of(row);

@@ -18,6 +18,7 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.compression.CompressedBytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -175,6 +176,11 @@ public final class BlockStore extends ChannelDatabase {
         return served(number, rows.awaitRead(number));
     }
 
+    /** The bytes that a block takes on the disk, where it may be compressed. */
+    public int storedSize(long number) {
+        return rows.storedSize(number);
+    }
+
     BlockRows rows() {
         return rows;
     }
@@ -282,10 +288,10 @@ public final class BlockStore extends ChannelDatabase {
         }
     }
 
-    /** The serialised transactions of a row of {@link Table#BLOCKS}. They share its memory, and none of them is parsed. */
+    /** The serialised transactions of a row of {@link Table#BLOCKS}. They share the block's memory, and none of them is parsed. */
     public List<ByteString> transactions(long number, byte[] row) {
         try {
-            return StoredBlock.transactions(UnsafeByteOperations.unsafeWrap(row));
+            return StoredBlock.transactions(UnsafeByteOperations.unsafeWrap(CompressedBytes.expand(row)));
         } catch (InvalidProtocolBufferException e) {
             throw damaged("block " + number + " does not parse", e);
         }

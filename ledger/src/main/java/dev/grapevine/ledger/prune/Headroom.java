@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.prune;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.rocks.Footprint;
@@ -81,7 +80,7 @@ final class Headroom {
         long unflushed = footprint.unflushed(Table.BLOCKS);
         long kept = 0;
         for (long number = chain.height() - 1; number >= first && kept < unflushed; number--) {
-            kept += store.block(number).map(ByteString::size).orElse(0);
+            kept += store.storedSize(number);
         }
         return footprint.ofFlush() - Math.max(0, unflushed - kept);
     }
@@ -90,10 +89,14 @@ final class Headroom {
         require(directory, withReserve(ofFlush(first)), "to flush the newest blocks before it can free the old ones");
     }
 
-    /** Fails unless these blocks can be removed before any of their space is freed. */
-    void requireFor(PruneSummary blocks) throws IOException {
+    /**
+     * Fails unless these blocks can be removed before any of their space is freed.
+     *
+     * @param archivedBytes the size of the blocks without compression, as an archive has them
+     */
+    void requireFor(PruneSummary blocks, long archivedBytes) throws IOException {
         long history = blocks.historyBytes();
-        long copied = history + (isArchiveOnSameDisk ? archived(blocks) : 0);
+        long copied = history + (isArchiveOnSameDisk ? archived(blocks, archivedBytes) : 0);
         // The history goes through the WAL into tables. Much of it sets off flushes and compactions.
         long rewritten = history > MIB ? history + footprint.ofFlush() + footprint.ofCompaction(Table.HISTORY) : 0;
         boolean isWorthwhile = copied * WORTHWHILE <= blocks.blockBytes();
@@ -101,20 +104,20 @@ final class Headroom {
                 directory,
                 isWorthwhile ? withReserve(copied + rewritten) : copied + rewritten + RESERVE,
                 isArchiveOnSameDisk
-                        ? "because the archive is on the ledger's disk, where it takes as much space as the blocks"
+                        ? "because the archive is on the ledger's disk, where it takes at least as much space as the blocks"
                         : "to copy large values from the blocks into the history of keys");
     }
 
     /** Fails if a slice no longer fits, as when another process has taken the space, or the archive's disk is full. */
-    void requireForSlice(PruneSummary slice) throws IOException {
+    void requireForSlice(PruneSummary slice, long archivedBytes) throws IOException {
         if (archive.isPresent()) {
-            require(archive.get(), archived(slice) + RESERVE / 2, "for the archive");
+            require(archive.get(), archived(slice, archivedBytes) + RESERVE / 2, "for the archive");
         }
         require(directory, withReserve(slice.historyBytes()), "for its own writes");
     }
 
-    private static long archived(PruneSummary blocks) {
-        return blocks.blockBytes() + (blocks.first() - blocks.from()) * FILE_OVERHEAD;
+    private static long archived(PruneSummary blocks, long bytes) {
+        return bytes + (blocks.first() - blocks.from()) * FILE_OVERHEAD;
     }
 
     private void require(Path where, long needed, String purpose) throws IOException {

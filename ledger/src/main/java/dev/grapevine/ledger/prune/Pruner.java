@@ -143,8 +143,13 @@ public final class Pruner implements AutoCloseable {
         }
     }
 
-    /** Consecutive blocks with the history that depends on them. */
-    private record Slice(List<Block> blocks, long bytes, DetachedHistory history) {}
+    /**
+     * Consecutive blocks with the history that depends on them.
+     *
+     * @param bytes their size on the disk
+     * @param expandedBytes their size in memory and in an archive
+     */
+    private record Slice(List<Block> blocks, long bytes, long expandedBytes, DetachedHistory history) {}
 
     private interface SliceAction {
         void take(Slice slice) throws IOException;
@@ -158,6 +163,7 @@ public final class Pruner implements AutoCloseable {
         private long next;
         private long transactions;
         private long blockBytes;
+        private long expandedBytes;
         private long historyBytes;
 
         Pass(long from, long below, Progress progress) {
@@ -167,16 +173,17 @@ public final class Pruner implements AutoCloseable {
             this.next = from;
         }
 
-        /** Goes on until at least so many more bytes are read, and returns the sums since the beginning. */
+        /** Goes on until at least so many more stored bytes are read, and returns the sums since the beginning. */
         PruneSummary run(long bytes, SliceAction action) throws IOException {
             for (long left = bytes; next < below && left > 0; ) {
                 progress.report((next - from) + " of " + (below - from) + " blocks done");
-                Slice slice = read(Math.min(left, SLICE_BYTES));
+                Slice slice = read(left);
                 action.take(slice);
                 transactions += slice.blocks().stream()
                         .mapToLong(block -> block.getData().getDataCount())
                         .sum();
                 blockBytes += slice.bytes();
+                expandedBytes += slice.expandedBytes();
                 historyBytes += slice.history().bytes();
                 left -= slice.bytes();
             }
@@ -193,13 +200,15 @@ public final class Pruner implements AutoCloseable {
             requireReady();
             List<Block> blocks = new ArrayList<>();
             long bytes = 0;
-            for (; next < below && bytes < enough; next++) {
+            long expanded = 0;
+            for (; next < below && bytes < enough && expanded < SLICE_BYTES; next++) {
                 Block block = store.load(next);
                 history.add(block);
                 blocks.add(block);
-                bytes += block.getSerializedSize();
+                bytes += store.storedSize(next);
+                expanded += block.getSerializedSize();
             }
-            return new Slice(blocks, bytes, history);
+            return new Slice(blocks, bytes, expanded, history);
         }
     }
 
@@ -236,7 +245,9 @@ public final class Pruner implements AutoCloseable {
                 if (!isAmple) {
                     long rest = footprint.restOfOldestBlobFile();
                     bytes = rest == 0 ? Long.MAX_VALUE : Math.max(rest, SLICE_BYTES);
-                    room.requireFor(new Pass(pass.next, below, Progress.NONE).run(bytes, slice -> {}));
+                    Pass trial = new Pass(pass.next, below, Progress.NONE);
+                    PruneSummary blocks = trial.run(bytes, slice -> {});
+                    room.requireFor(blocks, trial.expandedBytes);
                 }
                 pass.run(bytes, this);
             }
@@ -272,13 +283,15 @@ public final class Pruner implements AutoCloseable {
         @Override
         public void take(Slice slice) throws IOException {
             long first = slice.blocks().get(0).getHeader().getNumber();
-            room.requireForSlice(new PruneSummary(
-                    first,
-                    first + slice.blocks().size(),
-                    0,
-                    slice.bytes(),
-                    slice.history().bytes(),
-                    0));
+            room.requireForSlice(
+                    new PruneSummary(
+                            first,
+                            first + slice.blocks().size(),
+                            0,
+                            slice.bytes(),
+                            slice.history().bytes(),
+                            0),
+                    slice.expandedBytes());
             if (archive.isPresent()) {
                 for (Block block : slice.blocks()) {
                     archive.get().add(block);

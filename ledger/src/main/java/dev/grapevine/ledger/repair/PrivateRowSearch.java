@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Searches a table file that RocksDB cannot read for rows of private data, which no block can bring back. The files are not compressed. A row
+ * Searches a table file that RocksDB cannot read for rows of private data, which no block can bring back. Their files are not compressed. A row
  * consists of three lengths, the part of its key that it does not share with the row before, and its value. Every sixteenth row shares nothing.
  */
 final class PrivateRowSearch {

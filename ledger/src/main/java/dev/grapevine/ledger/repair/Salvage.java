@@ -18,6 +18,7 @@ import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.compression.CompressedBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -209,10 +210,10 @@ final class Salvage implements RowSink {
         }
     }
 
-    private static Optional<Block> parse(ByteString bytes) {
-        CodedInputStream input = bytes.newCodedInput();
-        input.enableAliasing(true);
+    private static Optional<Block> parse(ByteString stored) {
         try {
+            CodedInputStream input = CompressedBytes.expand(stored).newCodedInput();
+            input.enableAliasing(true);
             return Optional.of(Block.parser().parseFrom(input));
         } catch (InvalidProtocolBufferException e) {
             return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.compression.CompressedBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,9 @@ record LedgerName(Path directory) {
                         handles);
                 RocksIterator blocks = database.newIterator(handles.get(1))) {
             blocks.seekToFirst();
-            return blocks.isValid() ? channelOf(Block.parseFrom(blocks.value())) : Optional.empty();
+            return blocks.isValid()
+                    ? channelOf(Block.parseFrom(CompressedBytes.expand(blocks.value())))
+                    : Optional.empty();
         }
     }
 

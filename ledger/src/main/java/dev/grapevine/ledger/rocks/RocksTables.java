@@ -80,6 +80,9 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setArenaBlockSize(ARENA_BLOCK)
             .setCompressionType(CompressionType.NO_COMPRESSION)
             .setTableFormatConfig(cached());
+    /** For the history of keys, which repeats the values of the blocks. Private data is never compressed. */
+    private final ColumnFamilyOptions compressed =
+            new ColumnFamilyOptions(small).setCompressionType(CompressionType.LZ4_COMPRESSION);
     /** For tables that are asked for single keys, many of which are not there. */
     private final ColumnFamilyOptions keyed = new ColumnFamilyOptions()
             .setWriteBufferSize(16 * MIB)
@@ -90,6 +93,10 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setMemtableWholeKeyFiltering(true)
             .setTableFormatConfig(cached().setFilterPolicy(filter));
 
+    /** Only the last level of the state, which has most of it, is compressed. A flush so needs no further copy of a large value. */
+    private final ColumnFamilyOptions state =
+            new ColumnFamilyOptions(keyed).setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
+
     /**
      * For a table whose keys must not reach the manifest, which has the first and the last key of every file. With one level, a compaction never
      * splits its output, so every file begins and ends with the two rows that each write of this table includes.
@@ -98,6 +105,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setCompactionStyle(CompactionStyle.UNIVERSAL)
             .setNumLevels(1);
 
+    /** Blocks are compressed before they get here, which also shrinks the WAL and the memtable. */
     private final ColumnFamilyOptions large = new ColumnFamilyOptions()
             .setWriteBufferSize(32 * MIB)
             .setArenaBlockSize(ARENA_BLOCK)
@@ -107,6 +115,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setMinBlobSize(0)
             // Pruning frees whole files.
             .setBlobFileSize(64 * MIB);
+
     private final List<ColumnFamilyHandle> handles = new ArrayList<>();
     private final Map<Table, ColumnFamilyHandle> tables = new EnumMap<>(Table.class);
     private final RocksDB db;
@@ -149,7 +158,9 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     private ColumnFamilyOptions optionsOf(Table table) {
         return switch (table) {
             case BLOCKS -> large;
-            case STATE, IDS, PRIVATE_KEYS, PRIVATE_SETS, PRIVATE_MISSING, TRANSIENT -> keyed;
+            case STATE -> state;
+            case IDS, PRIVATE_KEYS, PRIVATE_SETS, PRIVATE_MISSING, TRANSIENT -> keyed;
+            case HISTORY -> compressed;
             case PRIVATE_INDEXES -> unsplit;
             default -> small;
         };
@@ -289,7 +300,9 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     private void closeOptions() {
         options.close();
         small.close();
+        compressed.close();
         keyed.close();
+        state.close();
         unsplit.close();
         large.close();
         filter.close();

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.form.KeyAccess;
@@ -13,6 +14,7 @@ import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.proto.compression.CompressedBytes;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -129,10 +131,14 @@ final class KeyHistory implements Iterator<KeyModification> {
         List<ByteString> transactions = block == lastBlock ? lastTransactions.get() : null;
         if (transactions == null) {
             // The snapshot that shows the empty row also shows its block, even if that has been pruned since.
-            transactions = chain.transactions(
-                    block,
-                    snapshot.get(Table.BLOCKS, Keys.number(block))
-                            .orElseThrow(() -> chain.damaged("block " + block + " is missing", null)));
+            byte[] row = snapshot.get(Table.BLOCKS, Keys.number(block))
+                    .orElseThrow(() -> chain.damaged("block " + block + " is missing", null));
+            try {
+                snapshot.turns().admit(CompressedBytes.expandedSize(ByteBuffer.wrap(row)));
+            } catch (InvalidProtocolBufferException e) {
+                throw chain.damaged("block " + block + " does not decompress", e);
+            }
+            transactions = chain.transactions(block, row);
             lastBlock = block;
             lastTransactions = new WeakReference<>(transactions);
         }

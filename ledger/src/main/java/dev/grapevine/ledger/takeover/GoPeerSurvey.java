@@ -4,6 +4,7 @@ import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.takeover.GoPeerFolder.Status;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.compression.CompressedBytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import org.hyperledger.fabric.protos.common.Block;
 
@@ -37,19 +39,32 @@ public record GoPeerSurvey(Path folder, Path snapshots) {
      * @throws IOException if the channels cannot be listed
      */
     public List<ChannelSurvey> channels(ObjLongConsumer<ChannelId> progress) throws IOException {
+        return channels(progress, bytes -> {});
+    }
+
+    /**
+     * As {@link #channels(ObjLongConsumer)}, and estimates the effect of compression.
+     *
+     * @param saved gets, for each block, how many bytes fewer it needs in Grapevine's ledger than in the Go peer's
+     */
+    public List<ChannelSurvey> channels(ObjLongConsumer<ChannelId> progress, LongConsumer saved) throws IOException {
         GoPeerFolder goPeer = new GoPeerFolder(folder);
         List<ChannelSurvey> surveys = new ArrayList<>();
         for (ChannelId channel : goPeer.channels()) {
             Status status = goPeer.status(channel);
             if (status != Status.INCOMPLETE) {
-                surveys.add(survey(goPeer, channel, status == Status.PAUSED, progress));
+                surveys.add(survey(goPeer, channel, status == Status.PAUSED, progress, saved));
             }
         }
         return surveys;
     }
 
     private ChannelSurvey survey(
-            GoPeerFolder goPeer, ChannelId channel, boolean paused, ObjLongConsumer<ChannelId> progress) {
+            GoPeerFolder goPeer,
+            ChannelId channel,
+            boolean paused,
+            ObjLongConsumer<ChannelId> progress,
+            LongConsumer saved) {
         ChainReview review = new ChainReview(channel);
         try {
             begin(goPeer, channel, review);
@@ -60,11 +75,20 @@ public record GoPeerSurvey(Path folder, Path snapshots) {
             for (Optional<Block> next = blocks.next(); next.isPresent(); next = blocks.next()) {
                 progress.accept(channel, review.height());
                 review.add(next.get());
+                saved.accept(savings(next.get()));
             }
             return review.result(paused, Optional.empty(), Optional.empty());
         } catch (IOException e) {
             return review.result(paused, Optional.empty(), Optional.of(Printable.reason(e)));
         }
+    }
+
+    /** The compressed size counts twice, because the history of keys repeats the block's values, which a Go peer's history does not. */
+    private static long savings(Block block) {
+        int size = block.getSerializedSize();
+        return CompressedBytes.isEligible(size)
+                ? Math.max(0, size - 2L * CompressedBytes.compressIfSmaller(block.toByteArray()).length)
+                : 0;
     }
 
     private void begin(GoPeerFolder goPeer, ChannelId channel, ChainReview review) throws IOException {

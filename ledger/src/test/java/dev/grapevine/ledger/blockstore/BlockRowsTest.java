@@ -1,9 +1,12 @@
 package dev.grapevine.ledger.blockstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
@@ -12,6 +15,8 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.large.LargeArrays;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
@@ -63,6 +68,48 @@ class BlockRowsTest {
             assertThat(Arrays.equals(row, stored)).isTrue();
             assertThat(store.rows().read(0).orElseThrow() == row).isTrue();
         }
+    }
+
+    @Test
+    void compressedRowsAndThoseOfAnEarlierVersionAreReadAlike() {
+        // The second block's row is too long for the first attempt to read it.
+        List<Block> blocks = List.of(repeating(0, 1000), repeating(1, 40_000), repeating(2, 1000));
+        try (BlockStore store = BlockStore.open(new ChannelId("lab"), folder.resolve("chain"))) {
+            blocks.forEach(store::write);
+            byte[] plain = blocks.get(2).toByteArray();
+            store.write((open, batch) -> batch.put(open.of(Table.BLOCKS), Keys.number(2), plain));
+            store.run(RocksTables::flush);
+
+            for (Block block : blocks) {
+                long number = block.getHeader().getNumber();
+                assertThat(store.rows().read(number)).contains(block.toByteArray());
+                assertThat(store.block(number)).contains(block.toByteString());
+            }
+            assertThat(store.storedSize(0)).isBetween(1000, 1200);
+            assertThat(store.storedSize(1)).isBetween(40_000, 42_000);
+            assertThat(store.storedSize(2)).isEqualTo(plain.length);
+        }
+    }
+
+    @Test
+    void aRowThatDoesNotExpandIsDamage() {
+        try (BlockStore store = BlockStore.open(new ChannelId("lab"), folder.resolve("chain"))) {
+            store.write(repeating(0, 1000));
+            byte[] cut = Arrays.copyOf(store.get(Table.BLOCKS, Keys.number(0)).orElseThrow(), 500);
+            store.write((open, batch) -> batch.put(open.of(Table.BLOCKS), Keys.number(0), cut));
+
+            assertThatThrownBy(() -> store.block(0))
+                    .isInstanceOf(LedgerException.class)
+                    .hasMessageContaining("block 0 does not decompress");
+        }
+    }
+
+    /** A block with four equal transactions of random bytes. */
+    private static Block repeating(long number, int bytes) {
+        return StoredBlock.of(Block.newBuilder()
+                .setHeader(BlockHeader.newBuilder().setNumber(number))
+                .setData(BlockData.newBuilder().addAllData(Collections.nCopies(4, large().substring(0, bytes))))
+                .build());
     }
 
     @Test

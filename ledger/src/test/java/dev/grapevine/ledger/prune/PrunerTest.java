@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
@@ -132,11 +133,22 @@ class PrunerTest {
         return append(channel.endorsed("shop", changes));
     }
 
-    /** Adds blocks of a mebibyte whose transactions are invalid, so that nothing of them is in the history. */
     private void fill(int blocks) {
+        fill(blocks, mebibyte());
+    }
+
+    /** Adds blocks whose transactions are invalid, so that nothing of them is in the history. */
+    private void fill(int blocks, ByteString value) {
         for (int block = 0; block < blocks; block++) {
-            commit(shop().read("absent", new Height(1, 0)).write("key", ByteString.copyFrom(new byte[1 << 20])));
+            commit(shop().read("absent", new Height(1, 0)).write("key", value));
         }
+    }
+
+    /** Bytes that do not compress. */
+    private static ByteString mebibyte() {
+        byte[] bytes = new byte[1 << 20];
+        new Random(1).nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
     }
 
     private Pruner pruner() {
@@ -297,7 +309,7 @@ class PrunerTest {
 
         pruneWithFree(1, 3, Optional.empty());
 
-        assertThat(bytesOfBlockFiles()).isLessThan(before - (1 << 20));
+        assertThat(bytesOfBlockFiles()).isLessThan(before - 1_000_000);
         assertThat(folder.resolve("ledgers/handmade/chain")).isDirectoryNotContaining("glob:**.blob");
         reopen();
         assertThat(ledger.chain().verify().blocks()).isEqualTo(3);
@@ -308,7 +320,7 @@ class PrunerTest {
         // The file of block 1 also holds a block that stays.
         commit(shop());
         pruner().prune(1, Optional.empty(), Progress.NONE);
-        commit(shop().write("key", ByteString.copyFrom(new byte[2 << 20])));
+        commit(shop().write("key", mebibyte().concat(mebibyte())));
         commit(shop());
 
         assertThatThrownBy(() -> pruneWithFree(1, 3, Optional.empty()))
@@ -335,6 +347,19 @@ class PrunerTest {
         pruneWithFree(22, 1, Optional.of(folder.resolve("archive")));
 
         assertThat(ledger.first()).isEqualTo(10);
+    }
+
+    @Test
+    void compressedBlocksFreeTheirStoredSizeButNeedTheirFullSizeInAnArchive() throws IOException {
+        fill(3, ByteString.copyFrom(new byte[3 << 20]));
+        commit(shop());
+        reopen();
+
+        assertThat(pruner().dryRun(5, Progress.NONE).blockBytes()).isBetween(30_000L, bytesOfBlockFiles());
+        assertThatThrownBy(() -> pruneWithFree(20, 1, Optional.of(folder.resolve("archive"))))
+                .hasMessageContaining("needs 26 MiB");
+        pruneWithFree(1, 1, Optional.empty());
+        assertThat(ledger.first()).isEqualTo(5);
     }
 
     @Test

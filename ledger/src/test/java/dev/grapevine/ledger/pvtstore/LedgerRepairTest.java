@@ -219,11 +219,11 @@ class LedgerRepairTest {
 
     @Test
     void fetchesOnlyTheBlocksOnADamagedPageAndSaysSoFirst() throws IOException {
-        zeroPage(file("blob", 0), 12);
+        zeroPage(file("blob", 0), 6);
 
         RepairOutcome outcome = repair(Beginning.GENESIS);
 
-        assertThat(fetched).hasSizeBetween(1, 2);
+        assertThat(fetched).hasSizeBetween(1, 3);
         assertThat(outcome.fetchedBlocks()).isEqualTo(fetched.size());
         assertThat(announced)
                 .satisfiesExactly(
@@ -272,7 +272,7 @@ class LedgerRepairTest {
 
     @Test
     void changesNothingIfABlockCannotBeFetched() throws IOException {
-        zeroPage(file("blob", 0), 12);
+        zeroPage(file("blob", 0), 6);
         Path blob = file("blob", 0);
 
         assertThatThrownBy(() -> ledger.repair(Beginning.GENESIS, BlockSupply.NONE, Progress.NONE))

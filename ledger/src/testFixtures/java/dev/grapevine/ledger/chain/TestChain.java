@@ -10,6 +10,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
@@ -102,9 +103,10 @@ public final class TestChain {
         return verified(header.getNumber(), signed.toByteString());
     }
 
+    /** Bytes that do not compress, so that a block has its size on the disk too. */
     private static ByteString payload(long number, int size) {
         byte[] payload = new byte[size];
-        Arrays.fill(payload, (byte) number);
+        new SplittableRandom(number).nextBytes(payload);
         return ByteString.copyFrom(payload);
     }
 }

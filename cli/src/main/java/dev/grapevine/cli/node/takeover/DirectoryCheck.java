@@ -14,8 +14,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Checks the permissions, the free space and the format of a Go peer's data directory. */
-record DirectoryCheck(Path directory, Path snapshots) {
+/**
+ * Checks the permissions, the free space and the format of a Go peer's data directory.
+ *
+ * @param savedBytes the space that the compression of its blocks will save
+ */
+record DirectoryCheck(Path directory, Path snapshots, long savedBytes) {
     private static final String KEY = "peer.fileSystemPath";
     private static final String PERMISSIONS =
             "Run the peer and this command as the Go peer's user, with the volume mounted for writing.";
@@ -35,7 +39,7 @@ record DirectoryCheck(Path directory, Path snapshots) {
                 .forEach(path -> findings.add(Finding.wrong(path + " is not writable", KEY, PERMISSIONS)));
         Contents goPeer = Contents.of(directory.resolve("ledgersData"), directory.resolve("transientstore"));
         if (goPeer.unreadable.isEmpty()) {
-            findings.add(space(goPeer.bytes - Contents.of(directory.resolve("ledgers")).bytes));
+            findings.add(space(goPeer.bytes - savedBytes - Contents.of(directory.resolve("ledgers")).bytes));
             if (GoPeerSurvey.hasFormatOfV1(directory)) {
                 findings.add(Finding.wrong(
                         "the ledgers have the data format of Fabric v1",

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Lists every obstacle to running {@code peer node start} with a Go peer's configuration and directory. No obstacle hides another, nothing is
@@ -62,18 +63,22 @@ public final class TakeoverCheck {
         checkSettings();
         checkIdentity();
         checkProcess();
-        step("the data directory", new DirectoryCheck(directory, snapshots)::run);
-        step(
+        LongAdder saved = new LongAdder();
+        List<Finding> ledgers = examine(
                 "the ledgers",
                 () -> new GoPeerSurvey(directory, snapshots)
-                                .channels((channel, block) -> {
-                                    if (block % 10_000 == 0 || block == 1) {
-                                        progress = "reading channel " + channel + " at block " + block;
-                                    }
-                                })
+                                .channels(
+                                        (channel, block) -> {
+                                            if (block % 10_000 == 0 || block == 1) {
+                                                progress = "reading channel " + channel + " at block " + block;
+                                            }
+                                        },
+                                        saved::add)
                                 .stream()
                                 .flatMap(survey -> new ChannelCheck(survey, directory).run().stream())
                                 .toList());
+        step("the data directory", new DirectoryCheck(directory, snapshots, saved.sum())::run);
+        findings.addAll(ledgers);
         step("the external builders", packages::builders);
         step("the chaincode packages", () -> packages.packages(directory));
         if (configuration.services().stateDatabase() == StateDatabase.COUCHDB) {
@@ -87,11 +92,15 @@ public final class TakeoverCheck {
     }
 
     private void step(String subject, Step step) {
+        findings.addAll(examine(subject, step));
+    }
+
+    private List<Finding> examine(String subject, Step step) {
         progress = "examining " + subject;
         try {
-            findings.addAll(step.run());
+            return step.run();
         } catch (IOException | UncheckedIOException e) {
-            findings.add(Finding.wrong(subject + " cannot be examined: " + Printable.reason(e), "", ""));
+            return List.of(Finding.wrong(subject + " cannot be examined: " + Printable.reason(e), "", ""));
         }
     }
 

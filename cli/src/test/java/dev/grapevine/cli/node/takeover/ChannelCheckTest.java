@@ -3,6 +3,7 @@ package dev.grapevine.cli.node.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
 import com.google.protobuf.Message;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.LongAdder;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.ledger.rwset.NsReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.TxReadWriteSet;
@@ -49,6 +52,24 @@ class ChannelCheckTest {
                         .flatMap(survey -> new ChannelCheck(survey, data).run().stream())
                         .map(Finding::text)
                         .toList();
+    }
+
+    @Test
+    void onlyBlocksThatCompressWellLowerTheEstimateOfSpace() throws IOException {
+        long before = savedBytes();
+        byte[] noise = new byte[100_000];
+        new Random(1).nextBytes(noise);
+
+        write("shop", ByteString.copyFromUtf8("random"), BytesValue.of(ByteString.copyFrom(noise)));
+        assertThat(savedBytes()).isEqualTo(before);
+        write("shop", ByteString.copyFromUtf8("zeros"), BytesValue.of(ByteString.copyFrom(new byte[100_000])));
+        assertThat(savedBytes() - before).isBetween(90_000L, 105_000L);
+    }
+
+    private long savedBytes() throws IOException {
+        LongAdder saved = new LongAdder();
+        new GoPeerSurvey(data, data.resolve("snapshots")).channels((name, block) -> {}, saved::add);
+        return saved.sum();
     }
 
     private void configure(Envelope transaction) throws IOException {
