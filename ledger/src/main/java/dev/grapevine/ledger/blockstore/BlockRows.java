@@ -26,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -49,20 +50,25 @@ final class BlockRows {
     private final Lock reading = new ReentrantLock();
     private final Map<Long, WeakReference<byte[]>> shared = new ConcurrentHashMap<>();
 
+    /** Every client that follows the chain reads a block just after its commit, and usually before the next garbage collection. */
+    private volatile @Nullable Written newest;
+
+    private record Written(long number, WeakReference<byte[]> block) {}
+
     BlockRows(ChannelDatabase database) {
         this.database = database;
     }
 
-    static void put(RocksTables open, WriteBatch batch, Block stored) throws RocksDBException {
+    void put(RocksTables open, WriteBatch batch, Block stored) throws RocksDBException {
         long number = stored.getHeader().getNumber();
         int size = stored.getSerializedSize();
         if (size < LargeArrays.LARGE) {
-            batch.put(
-                    open.of(Table.BLOCKS),
-                    Keys.number(number),
-                    CompressedBytes.compressIfSmaller(stored.toByteArray()));
+            byte[] block = stored.toByteArray();
+            batch.put(open.of(Table.BLOCKS), Keys.number(number), CompressedBytes.compressIfSmaller(block));
+            newest = new Written(number, new WeakReference<>(block));
             return;
         }
+        newest = null;
         byte[] header = stored.getHeader().toByteArray();
         batch.put(
                 open.of(Table.NOTES),
@@ -115,12 +121,17 @@ final class BlockRows {
     }
 
     /**
-     * Reads a serialised block, which the caller must not change.
+     * Reads a serialised block for a client, who must not change it. The caller must know that the block is durable.
      *
      * @throws MemoryShortException if there is no memory for it now
      * @throws IllegalStateException if the heap is too small for it
      */
     Optional<byte[]> read(long number) {
+        Written last = newest;
+        byte[] inMemory = last != null && last.number() == number ? last.block().get() : null;
+        if (inMemory != null) {
+            return Optional.of(inMemory);
+        }
         int size = largeSize(number);
         if (size == 0) {
             byte[] start = new byte[FIRST_READ_BYTES];
@@ -217,5 +228,6 @@ final class BlockRows {
     /** Forgets the shared copies, after rows were removed. */
     void forget() {
         shared.clear();
+        newest = null;
     }
 }

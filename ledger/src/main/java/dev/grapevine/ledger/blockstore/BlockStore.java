@@ -332,9 +332,9 @@ public final class BlockStore extends ChannelDatabase {
         height += isNext ? 1 : 0;
     }
 
-    private static void put(RocksTables open, WriteBatch batch, Block block) throws RocksDBException {
+    private void put(RocksTables open, WriteBatch batch, Block block) throws RocksDBException {
         byte[] number = Keys.number(block.getHeader().getNumber());
-        BlockRows.put(open, batch, StoredBlock.of(block));
+        rows.put(open, batch, StoredBlock.of(block));
         batch.put(open.of(Table.HASHES), BlockHash.ofHeader(block.getHeader()).toByteArray(), number);
         if (StoredBlock.isConfiguration(block)) {
             batch.put(open.of(Table.NOTES), ChainKeys.LAST_CONFIG, number);

@@ -13,6 +13,7 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.large.LargeArrays;
+import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -71,11 +72,30 @@ class BlockRowsTest {
     }
 
     @Test
+    void aRemovedBlockIsNotServedFromMemory() {
+        Block block = repeating(0, 1000);
+        try (BlockStore store = BlockStore.open(new ChannelId("lab"), folder.resolve("chain"))) {
+            store.write(block);
+
+            byte[] first = store.rows().read(0).orElseThrow();
+            assertThat(first).isEqualTo(block.toByteArray());
+
+            store.truncate(0);
+            assertThat(store.rows().read(0)).isEmpty();
+            Block other = repeating(0, 2000);
+            store.write(other);
+            assertThat(store.rows().read(0)).contains(other.toByteArray());
+            Reference.reachabilityFence(first);
+        }
+    }
+
+    @Test
     void compressedRowsAndThoseOfAnEarlierVersionAreReadAlike() {
         // The second block's row is too long for the first attempt to read it.
         List<Block> blocks = List.of(repeating(0, 1000), repeating(1, 40_000), repeating(2, 1000));
         try (BlockStore store = BlockStore.open(new ChannelId("lab"), folder.resolve("chain"))) {
             blocks.forEach(store::write);
+            store.rows().forget();
             byte[] plain = blocks.get(2).toByteArray();
             store.write((open, batch) -> batch.put(open.of(Table.BLOCKS), Keys.number(2), plain));
             store.run(RocksTables::flush);
