@@ -1,5 +1,6 @@
 package dev.grapevine.laboratory.bench;
 
+import com.google.common.net.InetAddresses;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
@@ -41,7 +42,7 @@ public final class MeasuredPeer implements AutoCloseable {
     public record Place(int number, InetAddress address, int port, int chaincodePort, int operationsPort) {
         /** Returns free ports of the loopback interface. */
         public static Place local(int number) throws IOException {
-            return new Place(number, InetAddress.getByName("127.0.0.1"), Ports.free(), Ports.free(), Ports.free());
+            return new Place(number, InetAddresses.forString("127.0.0.1"), Ports.free(), Ports.free(), Ports.free());
         }
 
         /** Returns the name that others dial, which the peer's TLS certificate must have. */

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 @Tag("system")
@@ -60,6 +65,27 @@ class BenchCommandTest {
         assertThat(figures.get("channels").asInt()).isEqualTo(2);
         assertThat(figures.get("empty_kib_each").asInt()).isBetween(1, 2048);
         assertThat(figures.get("peak_handles").asInt()).isPositive();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void twoPeerProcessesCommitValidBlocksByGossipAndNoneIsLeftRunning(@TempDir Path directory) throws IOException {
+        String small = "--peers 2 --cold 2 --warm-up 1 --warm 2 --rate 10 --kills 0 --freezes 0 --starts 1 --json";
+        JsonNode report = measured(Stream.concat(
+                        Stream.of("bench", "processes", "--dir", directory.toString()), Stream.of(small.split(" ")))
+                .toArray(String[]::new));
+
+        JsonNode figures = report.at("/modes/grapevine-gossip");
+        assertThat(figures.get("block_bytes").asInt()).isBetween(95_000, 105_000);
+        assertThat(figures.at("/cold/cpu_ms").asDouble()).isPositive();
+        assertThat(figures.at("/warm/p50_ms").asDouble()).isPositive();
+        assertThat(figures.get("start_cpu_s").asDouble()).isPositive();
+        assertThat(figures.get("disk_per_byte").asDouble()).isPositive();
+        assertThat(figures.at("/warm/sent_per_byte").asDouble() > 0.1)
+                .as("bytes are counted exactly if the peers have interfaces of their own")
+                .isEqualTo(report.get("network").asText().equals("namespaces"));
+        String pid = Files.readString(directory.resolve("grapevine-gossip/peer1/pid"));
+        assertThat(ProcessHandle.of(Long.parseLong(pid.strip()))).isEmpty();
     }
 
     private static JsonNode measured(String... arguments) {

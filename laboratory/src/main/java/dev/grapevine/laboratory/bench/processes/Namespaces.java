@@ -1,9 +1,9 @@
 package dev.grapevine.laboratory.bench.processes;
 
+import com.google.common.net.InetAddresses;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.laboratory.bench.MeasuredPeer;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,8 +75,8 @@ final class Namespaces {
         return "02:00:00:00:00:%02x".formatted(host);
     }
 
-    MeasuredPeer.Place place(int peer) throws IOException {
-        return new MeasuredPeer.Place(peer, InetAddress.getByName(SUBNET + (peer + 1)), 7051, 7052, 9443);
+    MeasuredPeer.Place place(int peer) {
+        return new MeasuredPeer.Place(peer, InetAddresses.forString(SUBNET + (peer + 1)), 7051, 7052, 9443);
     }
 
     /** Returns a command that runs in a peer's namespace. */

@@ -119,10 +119,14 @@ public final class ProcessesCommand implements Callable<Integer> {
         if (!Files.isReadable(Path.of("/proc/self/status"))) {
             throw new CommandFailure("/proc is missing: this benchmark needs Linux");
         }
-        Stream.of(goPeer, goOrderer).forEach(program -> {
-            if (program != null) {
-                Linux.run(List.of(program, "version"), "");
-            }
-        });
+        requireRunnable(goPeer);
+        requireRunnable(goOrderer);
+    }
+
+    /** A wrong path or a missing configuration is reported now, and not after the modes that do not need it. */
+    private static void requireRunnable(@Nullable String program) {
+        if (program != null) {
+            Linux.run(List.of(program, "version"), "");
+        }
     }
 }
