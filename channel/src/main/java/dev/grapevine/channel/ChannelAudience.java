@@ -55,6 +55,11 @@ record ChannelAudience(
     }
 
     @Override
+    public boolean isBroken(PkiId peer) {
+        return ports.comm().isBroken(peer);
+    }
+
+    @Override
     public List<PkiId> neighbours() {
         return ports.membership().neighbours();
     }

@@ -187,6 +187,11 @@ public final class GossipChannel {
         blockIntake.gossip(block);
     }
 
+    /** The link to a peer has broken, so the blocks that it was to pass on take another way. */
+    public void linkBroke(PkiId peer) {
+        spread.linkBroke(peer);
+    }
+
     /** The newest block that we have handed to each peer of our organisation, as far as that is remembered. */
     public Map<PkiId, Long> handedOn() {
         return spread.handedOn();

@@ -61,6 +61,17 @@ public interface Comm {
      */
     void onRefused(Consumer<PkiId> listener);
 
+    /**
+     * Sets the listener for peers whose only link has broken: its connection was lost, and neither side had closed it. A duplicate link that
+     * ends does not count.
+     */
+    default void onBroken(Consumer<PkiId> listener) {}
+
+    /** Whether the last link to a peer has {@linkplain #onBroken broken}, and the peer has neither connected nor answered a ping since. */
+    default boolean isBroken(PkiId peer) {
+        return false;
+    }
+
     /** Sets the listener for peers that answer but share no channel with this node any more. */
     void onParted(Consumer<PkiId> listener);
 

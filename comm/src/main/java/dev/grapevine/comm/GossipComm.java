@@ -46,6 +46,7 @@ public final class GossipComm implements Comm {
     private Consumer<ReceivedMessage> receiver = message -> {};
     private Consumer<PkiId> presumedDead = peer -> {};
     private Consumer<PkiId> refused = peer -> {};
+    private Consumer<PkiId> broken = peer -> {};
     private Consumer<PkiId> parted = peer -> {};
     private Consumer<PkiId> identitySwitch = peer -> {};
     private boolean stopped;
@@ -157,6 +158,7 @@ public final class GossipComm implements Comm {
             dialer.ping(peer, answered -> {
                 if (answered.isAccepted()) {
                     dials.reachable(peer.endpoint());
+                    Optional.ofNullable(peer.pkiId()).ifPresent(links::answered);
                 }
                 done.accept(answered);
             });
@@ -194,6 +196,7 @@ public final class GossipComm implements Comm {
             proven.accepted().ifPresent(found -> {
                 found.stream().close();
                 addresses.found(found.connection().pkiId(), peer.endpoint());
+                links.answered(found.connection().pkiId());
                 dials.reachable(peer.endpoint());
             });
             done.accept(proven.map(AuthenticatedStream::connection));
@@ -224,6 +227,16 @@ public final class GossipComm implements Comm {
     @Override
     public void onRefused(Consumer<PkiId> listener) {
         refused = listener;
+    }
+
+    @Override
+    public void onBroken(Consumer<PkiId> listener) {
+        broken = listener;
+    }
+
+    @Override
+    public boolean isBroken(PkiId peer) {
+        return links.isBroken(peer);
     }
 
     @Override
@@ -342,6 +355,10 @@ public final class GossipComm implements Comm {
             link.queue().drop("link-ended");
             if (unsent && !end.clean()) {
                 presumeDead(link.pkiId());
+            }
+            if (end.isBroken()) {
+                links.broke(link.pkiId());
+                scheduler.attempt(() -> broken.accept(link.pkiId()));
             }
         }
 

@@ -1,14 +1,17 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The one live link per PKI-ID. A link that loses its place is read for a moment longer and takes it back if the winner
@@ -21,6 +24,9 @@ final class LinkTable {
 
     private final Map<PkiId, Link> current = new LinkedHashMap<>();
     private final Map<PkiId, Link> retired = new LinkedHashMap<>();
+    /** The peers whose last link broke. */
+    private final Set<PkiId> broken = Collections.newSetFromMap(BoundedMap.ofLastPut(CommLimits.DIALS));
+
     private final LinkTieBreak survivor;
     private final Scheduler scheduler;
 
@@ -31,6 +37,7 @@ final class LinkTable {
 
     /** Enters a fresh link, which may find that another one keeps its place. */
     void admit(Link fresh) {
+        answered(fresh.pkiId());
         Link old = current.get(fresh.pkiId());
         if (old == null) {
             current.put(fresh.pkiId(), fresh);
@@ -85,6 +92,20 @@ final class LinkTable {
         link.queue().moveTo(standIn.queue());
         standIn.reinstate();
         return false;
+    }
+
+    /** Remembers that a peer's only link has broken. */
+    void broke(PkiId pkiId) {
+        broken.add(pkiId);
+    }
+
+    /** Forgets that a peer's link has broken, because the peer is still there. */
+    void answered(PkiId pkiId) {
+        broken.remove(pkiId);
+    }
+
+    boolean isBroken(PkiId pkiId) {
+        return broken.contains(pkiId);
     }
 
     void close(PkiId pkiId, String reason) {

@@ -16,6 +16,11 @@ public record StreamEnd(boolean clean, String reason, String detail) {
         return new StreamEnd(false, "", detail);
     }
 
+    /** Whether the connection was lost without a word from the other side. */
+    boolean isBroken() {
+        return !clean && reason.isEmpty();
+    }
+
     public static StreamEnd aborted(String reason) {
         return new StreamEnd(false, reason, "aborted by the peer: " + reason);
     }

@@ -14,6 +14,23 @@ class LinkTest {
     private final World world = new World();
 
     @Test
+    void isBrokenIfItsPeerIsKilledButNotIfItIsClosed() {
+        World.Node left = world.node("left");
+        World.Node right = world.node("right");
+        left.linkWith(right);
+        right.loop.execute(() -> right.comm.close(left.identity.pkiId(), "test"));
+        world.run(Duration.ofSeconds(5));
+        assertThat(left.broken).isEmpty();
+
+        left.linkWith(right);
+        right.kill();
+        world.settle();
+
+        assertThat(left.broken).containsExactly(right.identity.pkiId());
+        assertThat(left.comm.isBroken(right.identity.pkiId())).isTrue();
+    }
+
+    @Test
     void isReusedWhoeverDialled() {
         World.Node left = world.node("left");
         World.Node right = world.node("right");
@@ -42,6 +59,8 @@ class LinkTest {
 
         assertThat(left.isLinkedWith(right)).isTrue();
         assertThat(right.isLinkedWith(left)).isTrue();
+        assertThat(left.broken).isEmpty();
+        assertThat(right.broken).isEmpty();
         assertThat(left.nonces())
                 .containsExactlyInAnyOrderElementsOf(
                         LongStream.range(0, 20).boxed().toList());

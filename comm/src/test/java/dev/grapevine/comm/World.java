@@ -155,6 +155,7 @@ final class World {
         final RecordingMeters meters = new RecordingMeters();
         final List<ReceivedMessage> received = new ArrayList<>();
         final List<PkiId> dead = new ArrayList<>();
+        final List<PkiId> broken = new ArrayList<>();
         final List<PkiId> parted = new ArrayList<>();
         final List<PkiId> switched = new ArrayList<>();
         Consumer<ReceivedMessage> reaction = message -> {};
@@ -180,6 +181,7 @@ final class World {
                 reaction.accept(message);
             });
             comm.onPresumedDead(dead::add);
+            comm.onBroken(broken::add);
             comm.onParted(parted::add);
             comm.onIdentitySwitch(switched::add);
             comm.start();

@@ -114,6 +114,7 @@ final class AliveIntake {
         }
         if (!wanted.test(alive.member(""))) {
             failures.forget(alive.pkiId());
+            table.markUnwanted(alive.pkiId());
             return false;
         }
         // Before the table, whose listeners may purge the peer at once.

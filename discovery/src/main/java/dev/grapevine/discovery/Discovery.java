@@ -106,6 +106,7 @@ public final class Discovery implements Membership {
         running = true;
         own.start();
         ports.comm().onRefused(failures::refused);
+        ports.comm().onBroken(this::linkBroke);
         ports.comm().onParted(failures::parted);
         ports.comm().onPresumedDead(failures::unreachable);
         ports.comm().onIdentitySwitch(this::purge);
@@ -170,6 +171,11 @@ public final class Discovery implements Membership {
         } else {
             swim.receive(extension, received);
         }
+    }
+
+    private void linkBroke(PkiId pkiId) {
+        failures.linkBroke(pkiId);
+        lookup(pkiId).filter(member -> running && isAlive(pkiId)).ifPresent(listeners::linkBroke);
     }
 
     private void heartbeat() {
@@ -332,6 +338,11 @@ public final class Discovery implements Membership {
         @Override
         public void alive(SignedGossipMessage message, ReceivedMessage source) {
             intake.receive(message, source);
+        }
+
+        @Override
+        public void suspected(PkiId peer) {
+            requests.askIfReplaced(List.of(peer));
         }
 
         @Override

@@ -80,6 +80,13 @@ final class FailureWatch {
         }
     }
 
+    /** A peer's link has broken. A plain peer answers no probes, so it is left to the next dial. */
+    void linkBroke(PkiId pkiId) {
+        if (isProbed(pkiId)) {
+            swim.linkBroke(pkiId);
+        }
+    }
+
     /** Nothing listens where it was: it has ended. The others are told. */
     void refused(PkiId pkiId) {
         if (table.isAlive(pkiId) && isProbed(pkiId)) {

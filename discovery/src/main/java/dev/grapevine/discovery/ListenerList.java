@@ -32,6 +32,16 @@ final class ListenerList implements MembershipListener {
     }
 
     @Override
+    public void linkBroke(NetworkMember member) {
+        List.copyOf(listeners).forEach(listener -> scheduler.attempt(() -> listener.linkBroke(member)));
+    }
+
+    @Override
+    public void restarted(NetworkMember member) {
+        List.copyOf(listeners).forEach(listener -> scheduler.attempt(() -> listener.restarted(member)));
+    }
+
+    @Override
     public void updated(NetworkMember member) {
         List.copyOf(listeners).forEach(listener -> scheduler.attempt(() -> listener.updated(member)));
     }

@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.discovery.liveness.LivenessPorts;
 import dev.grapevine.discovery.liveness.Rumour;
 import dev.grapevine.proto.Extensions;
@@ -39,10 +40,14 @@ final class LivenessAdapter implements LivenessPorts {
 
     @Override
     public void send(PkiId peer, Extension message) {
-        table.find(peer)
-                .map(KnownPeer::member)
-                .filter(member -> isLinked(peer) || !member.preferredEndpoint().isEmpty())
-                .ifPresent(member -> ports.comm().send(Extensions.message(message), member.remotePeer()));
+        // A peer may know this node before this node knows it, and would declare this node dead if its probes had no
+        // answer.
+        String endpoint = table.find(peer)
+                .map(known -> known.member().preferredEndpoint())
+                .orElse("");
+        if (!table.isUnwanted(peer) && (isLinked(peer) || !endpoint.isEmpty())) {
+            ports.comm().send(Extensions.message(message), new RemotePeer(endpoint, peer));
+        }
     }
 
     @Override
@@ -99,7 +104,8 @@ final class LivenessAdapter implements LivenessPorts {
                         : statement);
     }
 
-    private boolean mayHearOf(PkiId subject, PkiId receiver) {
+    @Override
+    public boolean mayHearOf(PkiId subject, PkiId receiver) {
         Optional<SignedGossipMessage> alive = subject.equals(own.pkiId())
                 ? own.latestSigned()
                 : table.find(subject).map(known -> known.last().message());

@@ -1,6 +1,7 @@
 package dev.grapevine.discovery;
 
 import dev.grapevine.discovery.KnownPeer.Presence;
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -8,12 +9,14 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.Timestamp;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -24,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * Every change of a peer's presence happens here.
  */
 final class MembershipTable {
+    private static final int MAX_UNWANTED = 10_000;
+
     /** The places for alive messages, including those of forgotten peers. The organisations share them, and a message that finds no room is ignored. */
     static final int CAPACITY = 20_000;
 
@@ -38,6 +43,9 @@ final class MembershipTable {
     private final boolean probes;
     private final LivingMembers living;
     private int dead;
+    /** The peers that the application has refused lately. */
+    private final Set<PkiId> unwanted = Collections.newSetFromMap(BoundedMap.ofLastPut(MAX_UNWANTED));
+
     private long version;
     private Runnable onChange = () -> {};
 
@@ -131,6 +139,12 @@ final class MembershipTable {
     void learnAlive(Alive message) {
         boolean wasAlive = isAlive(message.pkiId());
         Optional<NetworkMember> before = find(message.pkiId()).map(KnownPeer::member);
+        unwanted.remove(message.pkiId());
+        boolean restarted = wasAlive
+                && find(message.pkiId())
+                        .filter(peer -> peer.last().time().incarnation()
+                                != message.time().incarnation())
+                        .isPresent();
         NetworkMember now = take(message, "", Presence.ALIVE).member();
         if (!wasAlive) {
             listener.joined(now);
@@ -138,6 +152,9 @@ final class MembershipTable {
             living.put(now);
             changed();
             listener.updated(now);
+        }
+        if (restarted) {
+            listener.restarted(now);
         }
     }
 
@@ -165,6 +182,15 @@ final class MembershipTable {
             moved(peer, before);
         }
         return peer;
+    }
+
+    /** Notes that the application does not want a peer, until an alive message of that peer is taken. */
+    void markUnwanted(PkiId pkiId) {
+        unwanted.add(pkiId);
+    }
+
+    boolean isUnwanted(PkiId pkiId) {
+        return unwanted.contains(pkiId);
     }
 
     /** A living peer dies. Does nothing to any other. */

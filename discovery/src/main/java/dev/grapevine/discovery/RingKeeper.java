@@ -21,6 +21,11 @@ record RingKeeper(boolean extensions, Swim swim) implements MembershipListener {
     }
 
     @Override
+    public void restarted(NetworkMember member) {
+        swim.restarted(member.pkiId());
+    }
+
+    @Override
     public void updated(NetworkMember member) {
         if (member.revision() > 0) {
             joined(member);

@@ -1,6 +1,7 @@
 package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.DeadAddress;
 import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.comm.memory.Traffic;
 import dev.grapevine.crypto.SigningIdentity;
@@ -168,8 +169,13 @@ public final class SimulatedPeer {
 
     /** Kills it; others notice only what a network would show them. */
     public void crash() {
+        crash(DeadAddress.REFUSES);
+    }
+
+    /** Kills it, and decides what the others find when they dial it. */
+    public void crash(DeadAddress remains) {
         Running killed = alive();
-        killed.transport().close();
+        killed.transport().kill(remains);
         killed.loop().stop();
         network.ordering().forget(address);
         running = null;

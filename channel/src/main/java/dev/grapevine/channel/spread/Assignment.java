@@ -7,6 +7,7 @@ import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +34,14 @@ final class Assignment {
 
     /** Gives it to the first candidate. */
     void begin(boolean offered) {
+        alarm.cancel();
         PkiId taker = next();
         if (taker != null) {
             tried.add(taker);
+            if (context.audience().isBroken(taker) && !route.getSparse()) {
+                // The Fabric peers of the part hear no announcements, and probably nobody is left to push to them.
+                spread.sendToPlain(RingInterval.of(route));
+            }
             if (offered) {
                 spread.offer(taker, route);
             } else {
@@ -53,13 +59,19 @@ final class Assignment {
         alarm.set(context.answers().late().plus(sending), () -> begin(true));
     }
 
+    /** A peer whose link has broken is tried only if no other is left. */
     private @Nullable PkiId next() {
         if (tried.size() >= SpreadTuning.ATTEMPTS) {
             return null;
         }
+        PkiId intact = next(peer -> !context.audience().isBroken(peer));
+        return intact == null ? next(peer -> true) : intact;
+    }
+
+    private @Nullable PkiId next(Predicate<PkiId> eligible) {
         for (int i = 0; i < candidates.size(); i++) {
             PkiId peer = candidates.get((tried.size() + i) % candidates.size()).pkiId();
-            if (!spread.hasBlock(peer) && context.audience().isAlive(peer)) {
+            if (!spread.hasBlock(peer) && context.audience().isAlive(peer) && eligible.test(peer)) {
                 return peer;
             }
         }

@@ -22,6 +22,11 @@ public interface Audience {
     /** Whether there is a link with a peer now. */
     boolean isLinked(PkiId peer);
 
+    /** Whether the link with a peer has broken, and the peer has not been reached since. */
+    default boolean isBroken(PkiId peer) {
+        return false;
+    }
+
     /** Peers with whom there is a link anyway, of which everybody has about as many: our neighbours on the ring of probes. */
     List<PkiId> neighbours();
 

@@ -262,6 +262,11 @@ public final class BlockSpread {
         }
     }
 
+    /** The link to a peer has broken: the parts of the ring that it has not acknowledged go to other peers at once. */
+    public void linkBroke(PkiId peer) {
+        List.copyOf(spreads.values()).forEach(spread -> spread.linkBroke(peer));
+    }
+
     /** Blocks below this number are committed. */
     public void committed(long height) {
         wants.committed(height);

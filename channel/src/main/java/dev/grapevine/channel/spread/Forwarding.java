@@ -143,7 +143,7 @@ final class Forwarding {
     }
 
     /** Sends the block to as many Fabric peers as Fabric would, since they push it on themselves. */
-    private void sendToPlain(RingInterval interval) {
+    void sendToPlain(RingInterval interval) {
         PeerSelection.pick(
                         lacking(interval, context.plain().get()),
                         context.plainPeers() - sentToPlain,
@@ -225,6 +225,13 @@ final class Forwarding {
                 giveToAnother(assignment);
             }
         }
+    }
+
+    /** Stops waiting for the acknowledgement of a peer whose link has broken. */
+    void linkBroke(PkiId peer) {
+        List.copyOf(assignments).stream()
+                .filter(assignment -> assignment.isWith(peer))
+                .forEach(assignment -> assignment.begin(true));
     }
 
     private void giveToAnother(Assignment refused) {

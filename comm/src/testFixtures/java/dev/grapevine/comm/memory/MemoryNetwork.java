@@ -19,6 +19,7 @@ public final class MemoryNetwork {
     private final Executor changes;
     private final Map<String, MemoryTransport> byAddress = new TreeMap<>();
     private final Map<String, Place> places = new HashMap<>();
+    private final Map<String, DeadAddress> dead = new HashMap<>();
     private final ParsedFrames parsed = new ParsedFrames();
 
     public MemoryNetwork(NetworkModel model) {
@@ -90,8 +91,20 @@ public final class MemoryNetwork {
         });
     }
 
-    void leave(MemoryTransport transport) {
-        changes.execute(() -> byAddress.values().removeIf(other -> other == transport));
+    void leave(MemoryTransport transport, DeadAddress remains) {
+        changes.execute(() -> {
+            byAddress.forEach((address, other) -> {
+                if (other == transport) {
+                    dead.put(address, remains);
+                }
+            });
+            byAddress.values().removeIf(other -> other == transport);
+        });
+    }
+
+    /** Returns what a dial finds at an address where nobody listens. */
+    DeadAddress remainsAt(String address) {
+        return dead.getOrDefault(address, DeadAddress.REFUSES);
     }
 
     Optional<MemoryTransport> at(String address) {

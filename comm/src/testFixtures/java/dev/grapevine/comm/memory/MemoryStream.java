@@ -203,7 +203,7 @@ final class MemoryStream implements FrameStream {
         leave(StreamEnd.aborted(reason));
     }
 
-    private void leave(StreamEnd end) {
+    void leave(StreamEnd end) {
         if (!ended) {
             ended = true;
             owner.remove(this);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -33,6 +34,7 @@ public final class MemoryTransport implements Transport {
     private long blockBytes;
     private long received;
     private boolean closed;
+    private DeadAddress remains = DeadAddress.REFUSES;
     private Function<ByteString, List<ByteString>> behaviour = List::of;
 
     MemoryTransport(MemoryNetwork network, Place place, Scheduler scheduler, ByteString tlsHash) {
@@ -79,13 +81,24 @@ public final class MemoryTransport implements Transport {
                 timeout, () -> exchange.settle(Verdict.rejected("unreachable", endpoint + " did not answer in time")));
         MemoryTransport target = network.at(endpoint).orElse(null);
         if (target == null) {
-            scheduler.execute(() -> exchange.settle(Verdict.rejected(REFUSED, "nobody listens at " + endpoint)));
+            failure(network.remainsAt(endpoint), endpoint)
+                    .ifPresent(answer -> scheduler.execute(() -> exchange.settle(answer)));
             return;
         }
         passTo(target, () -> {
-            Verdict<MemoryTransport> answer = target.closed ? refused(endpoint) : Verdict.accepted(target);
-            target.passTo(this, () -> exchange.settle(closed ? refused(endpoint) : answer));
+            Optional<Verdict<MemoryTransport>> found =
+                    target.closed ? failure(target.remains, endpoint) : Optional.of(Verdict.accepted(target));
+            found.ifPresent(answer -> target.passTo(this, () -> exchange.settle(closed ? refused(endpoint) : answer)));
         });
+    }
+
+    /** Returns how a dial of a dead address fails; empty if it has to time out. */
+    private static Optional<Verdict<MemoryTransport>> failure(DeadAddress address, String endpoint) {
+        return switch (address) {
+            case REFUSES -> Optional.of(Verdict.rejected(REFUSED, "nobody listens at " + endpoint));
+            case UNREACHABLE -> Optional.of(Verdict.rejected("unreachable", "there is no route to " + endpoint));
+            case SILENT -> Optional.empty();
+        };
     }
 
     private static Verdict<MemoryTransport> refused(String endpoint) {
@@ -134,9 +147,15 @@ public final class MemoryTransport implements Transport {
     /** Leaves the network as a process that is killed: the other sides see their streams end with an error. */
     @Override
     public void close() {
+        kill(DeadAddress.REFUSES);
+    }
+
+    /** Leaves the network like {@link #close}, and decides what later dials find. */
+    public void kill(DeadAddress address) {
         closed = true;
-        network.leave(this);
-        new ArrayList<>(streams).forEach(stream -> stream.abort("the peer has stopped"));
+        remains = address;
+        network.leave(this, address);
+        new ArrayList<>(streams).forEach(stream -> stream.leave(StreamEnd.broken("the peer has stopped")));
     }
 
     @Override

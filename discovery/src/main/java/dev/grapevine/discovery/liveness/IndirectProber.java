@@ -6,7 +6,7 @@ import dev.grapevine.proto.time.Scheduler;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Probes a peer on behalf of another one: over the link if there is one, else by the gRPC Ping. */
+/** Probes a peer on behalf of another one: over the link if there is one or it is being restored, else by the gRPC Ping. */
 final class IndirectProber {
     /** Requests in work at a time at most. */
     private static final int MAX_PENDING = 500;
@@ -24,14 +24,15 @@ final class IndirectProber {
         this.messenger = messenger;
     }
 
-    void probe(PkiId target, PkiId asker, long theirNumber) {
+    /** @param redialling whether this node is dialling the target anyway, so that a ping would only add to its load */
+    void probe(PkiId target, PkiId asker, long theirNumber, boolean redialling) {
         if (pending.size() >= MAX_PENDING) {
             return;
         }
         long number = scheduler.random().nextLong();
         pending.put(number, new Request(asker, theirNumber, target));
         new Alarm(scheduler).set(config.probeTimeout(), () -> settle(number, false));
-        if (messenger.isLinked(target)) {
+        if (redialling || messenger.isLinked(target)) {
             messenger.probe(target, number);
         } else {
             messenger.ping(target, answered -> {

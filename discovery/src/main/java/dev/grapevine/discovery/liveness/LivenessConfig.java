@@ -103,6 +103,11 @@ public record LivenessConfig(
         return shortestSuspicion(n).multipliedBy(suspicionMaxMultiplier);
     }
 
+    /** How many probe intervals a peer whose link broke has for a sign of life. The break counts for one interval of a suspicion. */
+    int roundsAfterBreak() {
+        return suspicionMultiplier - 1;
+    }
+
     /** How many others must confirm a suspicion for the shortest; none where there are too few others. */
     int confirmations(int n) {
         int wanted = suspicionMultiplier - 2;

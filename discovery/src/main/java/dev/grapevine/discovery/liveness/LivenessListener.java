@@ -13,6 +13,9 @@ public interface LivenessListener {
     /** A suspicion has run out: the peer is dead. */
     void failed(PkiId peer, String why);
 
+    /** A suspicion of a peer has begun. */
+    default void suspected(PkiId peer) {}
+
     /** A peer has said farewell, which outdates its alive messages up to that time. */
     void departed(PkiId peer, Timestamp time);
 }

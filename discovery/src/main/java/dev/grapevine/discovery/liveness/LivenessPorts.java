@@ -33,6 +33,11 @@ public interface LivenessPorts {
     /** Makes a new alive message of ours, newer than all before. */
     Pending<SignedGossipMessage> refute();
 
+    /** Whether a receiver may know of a peer. */
+    default boolean mayHearOf(PkiId subject, PkiId receiver) {
+        return true;
+    }
+
     /** A statement as a receiver may hear it; empty if it may not hear of that peer at all. */
     Optional<SignedGossipMessage> forReceiver(Rumour rumour, PkiId receiver);
 

@@ -58,6 +58,11 @@ final class ProbeRing {
         return others.size() + 1;
     }
 
+    /** Returns all peers of the ring except this node. */
+    List<PkiId> others() {
+        return Collections.unmodifiableList(others);
+    }
+
     List<PkiId> targets() {
         return near().targets();
     }

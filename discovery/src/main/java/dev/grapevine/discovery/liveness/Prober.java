@@ -6,15 +6,18 @@ import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Probes the peers of the ring in {@linkplain ProbeTurns turn}, at most one each interval: straight, after the probe time-out
- * through others, and at the end of the interval it has failed. A peer without a link is only dialled; that it cannot be
- * reached is for the links to find out.
+ * through others, and at the end of the interval it has failed. A peer that has never had a link is only dialled, because a
+ * first handshake may be slow; that it cannot be reached is for the links to find out.
  */
 final class Prober {
     private static final int MAX_ROUNDS = 1_000;
@@ -29,14 +32,19 @@ final class Prober {
     private final ProbeRing ring;
     private final Awareness awareness;
     private final Messenger messenger;
+    private final Predicate<PkiId> inquiring;
     private final Consumer<PkiId> failed;
     private final Map<Long, ProbeRound> rounds = new LinkedHashMap<>();
     private final ProbeTurns turns;
+    /** The peers that have spoken over a link. */
+    private final Set<PkiId> met = new HashSet<>();
+
     private final Meters.Counter answered;
     private final Meters.Counter unanswered;
     private final Meters.Gauge doubt;
     private final Alarm alarm;
 
+    /** @param inquiring whether {@link BrokenLinks} is looking for a peer already */
     Prober(
             LivenessConfig config,
             Scheduler scheduler,
@@ -44,12 +52,14 @@ final class Prober {
             ProbeRing ring,
             Awareness awareness,
             Messenger messenger,
+            Predicate<PkiId> inquiring,
             Consumer<PkiId> failed) {
         this.config = config;
         this.scheduler = scheduler;
         this.ring = ring;
         this.awareness = awareness;
         this.messenger = messenger;
+        this.inquiring = inquiring;
         this.failed = failed;
         this.alarm = new Alarm(scheduler);
         this.turns = new ProbeTurns(config.probeInterval());
@@ -75,8 +85,14 @@ final class Prober {
         turns.heard(peer, scheduler.nanoTime());
     }
 
+    /** A peer of the ring has spoken over a link. From now on it must answer even if it has no link. */
+    void met(PkiId peer) {
+        met.add(peer);
+    }
+
     void left(PkiId peer) {
         turns.left(peer);
+        met.remove(peer);
     }
 
     private void arm(Duration delay) {
@@ -102,7 +118,7 @@ final class Prober {
             return;
         }
         long number = scheduler.random().nextLong();
-        if (messenger.isLinked(target)) {
+        if (messenger.isLinked(target) || (met.contains(target) && !inquiring.test(target))) {
             ProbeRound round = new ProbeRound(target, new Alarm(scheduler));
             Duration rest = awareness.stretch(config.probeInterval()).minus(config.probeTimeout());
             round.alarm().set(config.probeTimeout(), () -> {

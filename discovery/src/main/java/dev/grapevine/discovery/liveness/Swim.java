@@ -9,6 +9,7 @@ import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Accusation;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Farewell;
+import dev.grapevine.proto.extension.ProbeAnswer;
 import dev.grapevine.proto.extension.ProbeRequest;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Pending;
@@ -35,6 +36,7 @@ public final class Swim {
     private final RumourMill rumours;
     private final Suspicions suspicions;
     private final Prober prober;
+    private final BrokenLinks brokenLinks;
     private final IndirectProber helper;
     private final RumourIntake intake;
     private final Statements statements;
@@ -72,7 +74,9 @@ public final class Swim {
         this.suspicions = new Suspicions(config, scheduler, ring, ports::afterChecks, this::expired);
         this.messenger = new Messenger(ports, rumours, suspicions);
         Awareness awareness = new Awareness(config.awarenessMaximum());
-        this.prober = new Prober(config, scheduler, meters, ring, awareness, messenger, this::doubt);
+        this.brokenLinks = new BrokenLinks(config, scheduler, ring, awareness, messenger, this::doubt, this::vanished);
+        this.prober = new Prober(
+                config, scheduler, meters, ring, awareness, messenger, brokenLinks::isInquiring, this::doubt);
         this.helper = new IndirectProber(config, scheduler, messenger);
         this.intake = new RumourIntake(self, ports, listener, ring, suspicions, this::hear);
         this.statements = new Statements(self, ports);
@@ -120,6 +124,7 @@ public final class Swim {
             }
             rumours.round(Integer.MAX_VALUE);
             prober.stop();
+            brokenLinks.stop();
             suspicions.clear();
             falseAlarms.clear();
             rumours.stop();
@@ -136,11 +141,19 @@ public final class Swim {
         ring.remove(peer);
         accusing.remove(peer);
         prober.left(peer);
+        brokenLinks.end(peer);
         suspicions.clear(peer);
+    }
+
+    /** A peer has started anew, so its broken link is explained and its next handshake is a first one. */
+    public void restarted(PkiId peer) {
+        brokenLinks.end(peer);
+        prober.left(peer);
     }
 
     /** A newer alive message of a peer has come. */
     public void heard(PkiId peer) {
+        brokenLinks.beginAgain(peer);
         accusing.remove(peer);
         if (suspicions.clear(peer)) {
             log.debug("Peer refuted a suspicion: peer={}", peer);
@@ -151,6 +164,18 @@ public final class Swim {
     /** Spreads an alive message that is news of its peer. */
     public void announce(PkiId peer, SignedGossipMessage alive) {
         rumours.add(new Rumour(peer, peer, alive));
+    }
+
+    /** The link to a peer has broken without a leave message. */
+    public void linkBroke(PkiId peer) {
+        if (running) {
+            brokenLinks.broke(peer);
+        }
+    }
+
+    private void vanished(PkiId peer) {
+        tellOfFailure(peer);
+        listener.failed(peer, "its connection broke, and nobody could reach it again");
     }
 
     /** Suspects a peer for what we have found out ourselves. */
@@ -174,20 +199,25 @@ public final class Swim {
         if (!suspicions.isSuspected(accusation.about())) {
             log.debug("Peer is suspected: peer={} by={}", accusation.about(), accusation.by());
             suspected.increment();
+            listener.suspected(accusation.about());
         }
         return suspicions.accuse(accusation);
     }
 
     private void expired(PkiId peer, boolean accusedByUs) {
         if (accusedByUs) {
-            Timestamp last = ports.lastHeard(peer).orElseThrow();
-            statements.accusation(peer, last, true).then(accusation -> {
-                if (running && ports.lastHeard(peer).orElse(last).equals(last)) {
-                    rumours.add(accusation);
-                }
-            });
+            tellOfFailure(peer);
         }
         listener.failed(peer, "it neither responded to probes nor refuted the suspicion");
+    }
+
+    private void tellOfFailure(PkiId peer) {
+        Timestamp last = ports.lastHeard(peer).orElseThrow();
+        statements.accusation(peer, last, true).then(accusation -> {
+            if (running && ports.lastHeard(peer).orElse(last).equals(last)) {
+                rumours.add(accusation);
+            }
+        });
     }
 
     /** A genuine accusation or farewell has come. */
@@ -255,6 +285,8 @@ public final class Swim {
             if (!message.hasProbeAnswer()) {
                 prober.heard(sender);
             }
+            prober.met(sender);
+            brokenLinks.end(sender);
             heard(sender);
         } else {
             correct(sender);
@@ -265,17 +297,17 @@ public final class Swim {
                 messenger.answer(sender, message.getProbe().getNumber(), true);
             }
             case PROBE_ANSWER -> {
-                prober.answered(
-                        message.getProbeAnswer().getNumber(),
-                        sender,
-                        message.getProbeAnswer().getAlive());
-                helper.answered(message.getProbeAnswer().getNumber(), sender);
-                intake.take(message.getProbeAnswer().getStatementsList(), source);
+                ProbeAnswer answer = message.getProbeAnswer();
+                prober.answered(answer.getNumber(), sender, answer.getAlive());
+                brokenLinks.answered(answer.getNumber(), sender, answer.getAlive());
+                helper.answered(answer.getNumber(), sender);
+                intake.take(answer.getStatementsList(), source);
             }
             case PROBE_REQUEST -> {
                 ProbeRequest request = message.getProbeRequest();
                 if (!request.getTarget().isEmpty() && ring.contains(new PkiId(request.getTarget()))) {
-                    helper.probe(new PkiId(request.getTarget()), sender, request.getNumber());
+                    PkiId target = new PkiId(request.getTarget());
+                    helper.probe(target, sender, request.getNumber(), brokenLinks.isInquiring(target));
                 }
             }
             case RUMOURS -> intake.take(message.getRumours().getStatementsList(), source);

@@ -254,9 +254,14 @@ public final class JoinedChannel {
         log.info("Left channel; its ledger stays on disk: channel={} height={}", id, ledger.height());
     }
 
-    /** A peer is no longer alive. */
+    /** A peer is no longer alive, or has restarted. */
     void lost(PkiId peer) {
         election.lost(peer);
+    }
+
+    /** The link to a peer has broken. */
+    void linkBroke(PkiId peer) {
+        gossip.linkBroke(peer);
     }
 
     private void leadershipChanged(boolean leads) {

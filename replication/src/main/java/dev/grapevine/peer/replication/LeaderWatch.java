@@ -28,12 +28,18 @@ final class LeaderWatch implements MembershipListener {
     /** The same where none has failed yet, as connecting takes long to give up. */
     private static final int SILENT = 3;
 
+    /** The same where the leader's link has broken too. */
+    private static final int SILENT_AFTER_BREAK = 1;
+
     private final Discovery discovery;
     private final Alarm alarm;
     private final Supplier<Optional<PkiId>> leader;
     private final Supplier<List<NetworkMember>> electors;
     private @Nullable PkiId watched;
     private int unanswered;
+
+    /** The last ping was sent after the leader's link had broken, and is still under way. */
+    private boolean pendingSinceBreak;
 
     /**
      * @param leader whom we follow
@@ -99,13 +105,17 @@ final class LeaderWatch implements MembershipListener {
         if (!leading.pkiId().equals(watched)) {
             watched = leading.pkiId();
             unanswered = 0;
+            pendingSinceBreak = false;
         }
-        suspectAfter(SILENT, leading);
+        boolean broken = discovery.ports().comm().isBroken(leading.pkiId());
+        suspectAfter(broken && pendingSinceBreak ? SILENT_AFTER_BREAK : SILENT, leading);
+        pendingSinceBreak = broken;
         unanswered++;
         discovery.ping(leading, answered -> {
             if (!leading.pkiId().equals(watched)) {
                 return;
             }
+            pendingSinceBreak = false;
             if (answered) {
                 unanswered = 0;
             } else if (alarm.isSet()) {

@@ -58,6 +58,16 @@ public final class PeerNode extends Member {
             public void left(NetworkMember member) {
                 channels().forEach(channel -> channel.lost(member.pkiId()));
             }
+
+            @Override
+            public void restarted(NetworkMember member) {
+                channels().forEach(channel -> channel.lost(member.pkiId()));
+            }
+
+            @Override
+            public void linkBroke(NetworkMember member) {
+                channels().forEach(channel -> channel.linkBroke(member.pkiId()));
+            }
         });
     }
 

@@ -6,6 +6,7 @@ import dev.grapevine.simulation.NetworkObserver;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -66,6 +67,18 @@ final class Delivery implements NetworkObserver {
     /** From ordered to durable at the last peer, for each block, in nanoseconds. */
     List<Long> lastTimes() {
         return blocks.stream().map(block -> block.last - block.ordered).toList();
+    }
+
+    /** Reports the blocks that took longer than a limit to reach the last peer; a limit of zero allows any time. */
+    List<String> violations(Duration limit) {
+        List<Long> late = lastTimes().stream()
+                .filter(nanos -> !limit.isZero() && nanos > limit.toNanos())
+                .toList();
+        return late.isEmpty()
+                ? List.of()
+                : List.of(late.size() + " blocks took longer than " + limit.toMillis()
+                        + " ms to reach every peer, and the slowest took "
+                        + Duration.ofNanos(Collections.max(late)).toMillis() + " ms");
     }
 
     /** From the end of a fault until a peer had everything. */

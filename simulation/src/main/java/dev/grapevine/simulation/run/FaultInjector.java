@@ -1,5 +1,6 @@
 package dev.grapevine.simulation.run;
 
+import dev.grapevine.comm.memory.DeadAddress;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.simulation.scenario.Fault;
@@ -10,6 +11,7 @@ import dev.grapevine.simulation.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,13 +64,18 @@ final class FaultInjector {
         List<SimulatedPeer> shuffled = new ArrayList<>(network.running());
         Collections.shuffle(shuffled, new Random(seed ^ fault.at().toNanos()));
         int count = (int) Math.round(fault.share() * network.peers().size());
+        if (fault.kind() == Kind.VANISH && fault.share() > 0) {
+            shuffled.sort(Comparator.comparing(peer -> !peer.isLeader()));
+            count = Math.max(1, count);
+        }
         return shuffled.subList(0, Math.min(count, shuffled.size() - 1));
     }
 
     /** Lets a fault happen to these peers; returns what ends it. */
     private Runnable begin(Fault fault, List<SimulatedPeer> victims) {
         return switch (fault.kind()) {
-            case CRASH -> crash(fault, victims);
+            case CRASH -> crash(fault, victims, DeadAddress.REFUSES);
+            case VANISH -> crash(fault, victims, DeadAddress.SILENT);
             case PARTITION -> partition(fault, victims);
             case CLOG -> clog(fault, victims);
             case SLOW -> slow(fault, victims);
@@ -78,9 +85,9 @@ final class FaultInjector {
         };
     }
 
-    private Runnable crash(Fault fault, List<SimulatedPeer> victims) {
+    private Runnable crash(Fault fault, List<SimulatedPeer> victims, DeadAddress remains) {
         disturbed.down(victims);
-        victims.forEach(SimulatedPeer::crash);
+        victims.forEach(victim -> victim.crash(remains));
         return () -> {
             for (SimulatedPeer victim : victims) {
                 if (fault.disk() == Fault.Disk.LOST) {

@@ -122,7 +122,11 @@ public final class Simulation {
     }
 
     private List<String> violations() {
-        return Stream.of(new FinalChecks(network).violations(organisations), bounds.violations(), blame.violations())
+        return Stream.of(
+                        new FinalChecks(network).violations(organisations),
+                        bounds.violations(),
+                        blame.violations(),
+                        delivery.violations(scenario.blocks().within()))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -27,7 +27,9 @@ public record Fault(
         /** More envelopes are lost, everywhere. */
         LOSS,
         /** Every stream of the peers breaks, once. */
-        BREAK_STREAMS
+        BREAK_STREAMS,
+        /** The peers, leaders first, are killed together with their addresses, so that dials time out; when it ends they start again. */
+        VANISH
     }
 
     /** The disk that a crashed peer finds when it starts again. */
@@ -49,7 +51,7 @@ public record Fault(
                 .toList();
         if (named.size() != 1) {
             throw section.refuse(
-                    "at", "beside exactly one of crash, partition, clog, slow, cut-off, loss, break-streams");
+                    "at", "beside exactly one of crash, partition, clog, slow, cut-off, loss, break-streams, vanish");
         }
         Kind kind = named.get(0);
         Fault read = new Fault(

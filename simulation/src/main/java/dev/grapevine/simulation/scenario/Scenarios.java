@@ -21,7 +21,8 @@ public final class Scenarios {
             "slow-fifth",
             "mixed-fabric",
             "mixed-faults",
-            "many-organisations");
+            "many-organisations",
+            "vanishing-leader");
 
     private Scenarios() {}
 

@@ -94,6 +94,29 @@ class SimulationTest {
         assertThat(outcome.falseAlarms()).isZero();
     }
 
+    private static final String VANISHING = """
+        duration: 10s
+        quiet: 15s
+        blocks: {bytes: 1KB, every: 250ms, within: %s}
+        faults: [{at: 1s, vanish: 1%%}]
+        """;
+
+    @Test
+    void aLeaderWhoseAddressVanishesDelaysNoBlockByThreeSeconds() {
+        Outcome outcome = run(VANISHING.formatted("3s"), 4);
+
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(outcome.detection().n()).isEqualTo(3);
+    }
+
+    @Test
+    void blocksThatTakeLongerThanTheScenarioAllowsAreAViolation() {
+        assertThat(run(VANISHING.formatted("1s"), 4).violations())
+                .singleElement()
+                .asString()
+                .contains("blocks took longer than 1000 ms");
+    }
+
     @Test
     void aNetworkThatStaysCutInTwoIsNotSound() {
         Outcome outcome = run("""
