@@ -8,21 +8,25 @@ import java.util.function.BooleanSupplier;
 public final class Await {
     private static final Duration STEP = Duration.ofMillis(100);
 
+    /** A check often costs a TLS handshake or a process, so a long wait pauses for this fraction of its length between two checks. */
+    private static final int PRECISION = 20;
+
     private Await() {}
 
     /**
      * Waits until something holds.
      *
-     * @return how long that took, to about {@code STEP}
+     * @return how long that took, to about {@code STEP} or a twentieth
      * @throws AssertionError if it does not within {@code limit}
      */
     public static Duration until(Duration limit, String what, BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > limit.toNanos()) {
+            long waited = System.nanoTime() - start;
+            if (waited > limit.toNanos()) {
                 throw new AssertionError("not within " + limit.toSeconds() + " s: " + what);
             }
-            LockSupport.parkNanos(STEP.toNanos());
+            LockSupport.parkNanos(Math.max(STEP.toNanos(), Math.min(waited / PRECISION, limit.toNanos() - waited)));
         }
         return Duration.ofNanos(System.nanoTime() - start);
     }
