@@ -1,6 +1,7 @@
 package dev.grapevine.laboratory.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
 import dev.grapevine.cli.WrongUsage;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,6 +71,14 @@ final class ValidateCommand implements Callable<Integer> {
             description = "Like --endorse, but each transaction also writes a value of 200 bytes to a collection.")
     private boolean privately;
 
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            defaultValue = "0",
+            description = "With endorsement, how long the started peer stays idle before the first proposal"
+                    + " (${DEFAULT-VALUE}).")
+    private int waitSeconds;
+
     @Mixin
     private MeasuredProgram program;
 
@@ -81,6 +91,9 @@ final class ValidateCommand implements Callable<Integer> {
         }
         if (clients < 1 || (byPeer && clients > 1)) {
             throw new WrongUsage("--clients must be at least 1, and cannot be combined with --endorse or --private");
+        }
+        if (waitSeconds < 0 || (!byPeer && waitSeconds > 0)) {
+            throw new WrongUsage("--wait must not be negative, and needs --endorse or --private");
         }
         if (byPeer && wanted > MAX_ENDORSED) {
             throw new WrongUsage("the peer endorses at most " + MAX_ENDORSED + " transactions; lower --transactions");
@@ -122,6 +135,7 @@ final class ValidateCommand implements Callable<Integer> {
                 EndorsedChains chain = new EndorsedChains(network, peer, each)) {
             peer.join(ValidChains.FIRST);
             chain.deploy();
+            Uninterruptibles.sleepUninterruptibly(waitSeconds, TimeUnit.SECONDS);
             long deployed = chain.blocks();
             int all = Math.toIntExact((blocks + 1) * ValidationSpeed.BLOCK_TRANSACTIONS);
             ProcessLoad load = peer.load();
