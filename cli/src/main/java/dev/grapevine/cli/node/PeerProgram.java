@@ -47,6 +47,15 @@ public final class PeerProgram implements Runnable {
 
     /** Runs one command and returns its exit status. */
     public static int execute(List<String> words, PrintWriter out, PrintWriter err) {
+        // Reading the options of all commands would take a twentieth of a start.
+        if (words.equals(List.of("node", "start"))) {
+            try {
+                new PeerNodeCommands().start(false);
+                return 0;
+            } catch (RuntimeException | Error failure) {
+                return fail(err, failure);
+            }
+        }
         Optional<String> advice = ClientCommands.advice(words);
         if (advice.isPresent()) {
             return fail(err, advice.get());
@@ -61,14 +70,16 @@ public final class PeerProgram implements Runnable {
                     wrong.getCommandLine().usage(err);
                     return FAILED;
                 })
-                .setExecutionExceptionHandler((failure, command, parsed) -> {
-                    if (failure instanceof CommandFailure) {
-                        return fail(err, String.valueOf(failure.getMessage()));
-                    }
-                    failure.printStackTrace(err);
-                    return fail(err, "unexpected failure, please report it: " + failure);
-                })
+                .setExecutionExceptionHandler((failure, command, parsed) -> fail(err, failure))
                 .execute(words.toArray(String[]::new));
+    }
+
+    private static int fail(PrintWriter err, Throwable failure) {
+        if (failure instanceof CommandFailure) {
+            return fail(err, String.valueOf(failure.getMessage()));
+        }
+        failure.printStackTrace(err);
+        return fail(err, "unexpected failure, please report it: " + failure);
     }
 
     private static int fail(PrintWriter err, String text) {
