@@ -120,6 +120,11 @@ public final class NodeResources implements AutoCloseable {
         return control;
     }
 
+    /** Returns how many tasks the threads that answer clients have finished. */
+    public long servedTasks() {
+        return services.load(false).finished();
+    }
+
     /** How far the bounded pools have come. */
     List<PoolWatch.Load> loads() {
         return List.of(

@@ -32,7 +32,10 @@ public final class Connection implements AutoCloseable {
 
     static {
         // Whoever calls is told in a sentence why that failed; gRPC would print a stack trace before.
-        SLF4JBridgeHandler.removeHandlersForRootLogger();
+        // In a peer's process, the bridge has replaced that handler and must stay.
+        if (!SLF4JBridgeHandler.isInstalled()) {
+            SLF4JBridgeHandler.removeHandlersForRootLogger();
+        }
     }
 
     private final String address;

@@ -1,6 +1,7 @@
 package dev.grapevine.cli.node;
 
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.warmup.WarmUp;
 import dev.grapevine.ledger.rocks.RocksLibrary;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.NodeConfiguration;
@@ -47,7 +48,15 @@ final class ForegroundPeer {
             PeerService service = new PeerService(configuration, resources, meters, logging, probes);
             // A peer without channels would otherwise report that it is healthy, and fail at its first join.
             library.join();
-            Termination.run(() -> start(service, configuration.node()), service::renew, service.news(), () -> {
+            WarmUp warmUp = new WarmUp(service::work);
+            Termination.Start start = () -> {
+                start(service, configuration.node());
+                if (configuration.warmsUp()) {
+                    warmUp.start();
+                }
+            };
+            Termination.run(start, service::renew, service.news(), () -> {
+                warmUp.close();
                 if (service.cancelStart()) {
                     service.close();
                     resources.close();

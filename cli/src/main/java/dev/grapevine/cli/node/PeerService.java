@@ -147,6 +147,19 @@ final class PeerService implements AutoCloseable {
                         .join();
     }
 
+    /** Returns a number that changes whenever the peer has served a client or committed a block, and all the time while it restarts. */
+    long work() {
+        GossipPeer current = peer;
+        try {
+            return resources.servedTasks()
+                    + current.channels().stream()
+                            .mapToLong(channel -> current.ledger(channel).height())
+                            .sum();
+        } catch (IllegalStateException restartingOrLeaving) {
+            return System.nanoTime();
+        }
+    }
+
     /** Has a permit when {@link #renew} is to be called at once. */
     Semaphore news() {
         return news;

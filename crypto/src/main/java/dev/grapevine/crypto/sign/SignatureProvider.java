@@ -36,9 +36,13 @@ public final class SignatureProvider {
     private final KeyTables tables = KeyTables.withinBudget();
 
     private SignatureProvider(Provider provider, String signing) {
+        this(provider, new Algorithm(signing, provider));
+    }
+
+    private SignatureProvider(Provider provider, Algorithm signing) {
         this.provider = provider;
         this.verification = Verification.ofEcdsaWithSha256(provider);
-        this.signing = new Algorithm(signing, provider);
+        this.signing = signing;
     }
 
     /** Bouncy Castle: always there, and its signatures are deterministic (RFC 6979), so that simulations reproduce. */
@@ -76,6 +80,11 @@ public final class SignatureProvider {
     /** Any provider that offers SHA256withECDSA; it need not be registered with the platform. */
     public static SignatureProvider of(Provider provider) {
         return new SignatureProvider(provider, "SHA256withECDSA");
+    }
+
+    /** Returns the same provider with known signatures and key tables of its own, which begin empty. */
+    public SignatureProvider withOwnCaches() {
+        return new SignatureProvider(provider, signing);
     }
 
     /** The name of the platform provider behind it, for the log. */

@@ -79,7 +79,13 @@ public final class CoreYaml {
                 new DeliveryReader(settings).read(),
                 node.settings().writers(),
                 gossip.privateData());
-        return new PeerConfiguration(node, modules, ServiceSettings.read(settings), ignored, unknown);
+        return new PeerConfiguration(
+                node,
+                modules,
+                ServiceSettings.read(settings),
+                ignored,
+                unknown,
+                settings.flag("peer.warmUp.enabled", true));
     }
 
     /** Reads what {@code peer.gossip} says of channels into the configurations of the modules it belongs to. */

@@ -1,0 +1,202 @@
+package dev.grapevine.cli.warmup;
+
+import com.google.common.io.Closer;
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.generate.BlockSigner;
+import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.generate.IssuedCertificate;
+import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.crypto.generate.OrganisationSpec;
+import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.node.NodeOptions;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.ServiceSettings;
+import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.proto.ChannelId;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.hyperledger.fabric.protos.common.Block;
+
+/**
+ * A throw-away channel in this process. It has its own keys, threads, meters and signature caches. Its servers listen on the loopback interface,
+ * and accept only TLS clients with a certificate of its own authority.
+ */
+final class ScratchNetwork {
+    static final String HOST = "127.0.0.1";
+    static final ChannelId CHANNEL = new ChannelId("warm-up");
+    static final long PATIENCE_SECONDS = 30;
+
+    private final Path directory;
+    private final Closer closer;
+    private final ScratchOrganisation own;
+    private final IssuedCertificate tls;
+    private final IssuedCertificate tlsAuthority;
+    private final SigningIdentity secondEndorser;
+    private final NodeResources resources;
+    private final ScriptedChaincode chaincode = new ScriptedChaincode();
+    private final BlockFeed feed;
+    private final String serverAddress;
+    private final Block genesis;
+
+    /** Starts the server that is both orderer and chaincode. The closer takes down everything that this network starts. */
+    ScratchNetwork(Path directory, Closer closer, Exercise.Pace pace) throws IOException, InterruptedException {
+        this.directory = directory;
+        this.closer = closer;
+        SignatureProvider provider = SignatureProvider.fastest().withOwnCaches();
+        own = ScratchOrganisation.of(OrganisationSpec.peers("Own", "own.invalid", 0), provider);
+        pace.awaitTurn();
+        ScratchOrganisation other =
+                ScratchOrganisation.of(OrganisationSpec.peers("Other", "other.invalid", 0), provider);
+        secondEndorser = other.identity(other.issue("peer", NodeRole.PEER));
+        pace.awaitTurn();
+        ScratchOrganisation ordering =
+                ScratchOrganisation.of(OrganisationSpec.orderers("Ordering", "ordering.invalid", 0), provider);
+        feed = new BlockFeed(new BlockSigner(ordering.identity(ordering.issue("orderer", NodeRole.ORDERER))));
+        tls = own.issue("server", NodeRole.CLIENT).tls();
+        tlsAuthority = own.material().tlsAuthority().own();
+        pace.awaitTurn();
+        resources = NodeResources.create(1, 2);
+        closer.register(resources::close);
+        serverAddress = HOST + ":" + startServer().getPort();
+        genesis = GenesisBlock.of(ChannelProfile.of(
+                CHANNEL,
+                List.of(
+                        ChannelProfile.Organisation.ofPeers("Own", own.config()),
+                        ChannelProfile.Organisation.ofPeers("Other", other.config())),
+                List.of(ChannelProfile.Organisation.ofOrderers(
+                        "Ordering",
+                        ordering.config().toBuilder()
+                                .addTlsRootCerts(tlsAuthority.pem())
+                                .build(),
+                        serverAddress)),
+                Instant.now()));
+    }
+
+    private Server startServer() throws IOException {
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
+                .bossEventLoopGroup(resources.network().group())
+                .workerEventLoopGroup(resources.network().group())
+                .channelType(resources.network().server())
+                .directExecutor()
+                .sslContext(GrpcSslContexts.configure(
+                                SslContextBuilder.forServer(credentials(tls).keyManager()))
+                        .trustManager(tlsAuthority.certificate())
+                        .clientAuth(ClientAuth.REQUIRE)
+                        .build())
+                .addService(feed)
+                .addService(chaincode)
+                .build();
+        closer.register(server::shutdownNow);
+        return server.start();
+    }
+
+    private static TlsCredentials credentials(IssuedCertificate certificate) {
+        return TlsCredentials.ofPem(certificate.pem(), certificate.keyPem());
+    }
+
+    /** Starts a peer that leads, or that follows the given one. */
+    GossipPeer startPeer(Optional<GossipPeer> leader)
+            throws IOException, ExecutionException, InterruptedException, TimeoutException {
+        String name = leader.isEmpty() ? "leader" : "follower";
+        MemberMaterial member = own.issue(name, NodeRole.PEER);
+        TlsCredentials secured = credentials(member.tls());
+        String address = freeAddress();
+        NodeOptions node = new NodeOptions(
+                own.msp(),
+                own.identity(member),
+                own.provider(),
+                Optional.of(new NodeOptions.Tls(secured, secured, true, List.of(tlsAuthority.pem()), List.of(), false)),
+                address,
+                directory.resolve(name));
+        PeerSettings usual = PeerSettings.replicating(address);
+        PeerSettings settings = leader.isEmpty()
+                ? usual.withElection(ElectionConfig.defaults().leading())
+                : usual.withElection(ElectionConfig.defaults())
+                        .withDiscovery(usual.discovery().withBootstrap(address(leader.get())));
+        GossipPeer peer = GossipPeer.create(
+                new PeerOptions(node, settings, ServiceSettings.defaults()), resources, new PrometheusMeters());
+        closer.register(peer::close);
+        peer.start().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return peer;
+    }
+
+    /** The port is an ephemeral one, so no server on this machine is configured to use it. */
+    private static String freeAddress() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+            return HOST + ":" + socket.getLocalPort();
+        }
+    }
+
+    private static String address(GossipPeer peer) {
+        return HOST + ":" + peer.port();
+    }
+
+    /** Connects to a peer as its administrator. */
+    Connection connect(GossipPeer peer) throws IOException {
+        TlsFiles files = new TlsFiles(
+                write("ca.crt", tlsAuthority.pem()), write("client.crt", tls.pem()), write("client.key", tls.keyPem()));
+        Connection connection =
+                Connection.open(address(peer), own.identity(own.material().admin()), files);
+        closer.register(connection::close);
+        return connection;
+    }
+
+    private Path write(String name, ByteString content) throws IOException {
+        return Files.write(directory.resolve(name), content.toByteArray());
+    }
+
+    /** Returns the {@code connection.json} of the chaincode. */
+    String chaincodeConnection() {
+        return Json.line(Json.object()
+                .put("address", serverAddress)
+                .put("dial_timeout", "10s")
+                .put("tls_required", true)
+                .put("client_auth_required", true)
+                .put("root_cert", tlsAuthority.pem().toStringUtf8())
+                .put("client_cert", tls.pem().toStringUtf8())
+                .put("client_key", tls.keyPem().toStringUtf8()));
+    }
+
+    ScriptedChaincode chaincode() {
+        return chaincode;
+    }
+
+    BlockFeed feed() {
+        return feed;
+    }
+
+    Block genesis() {
+        return genesis;
+    }
+
+    /** Returns a peer of the second organisation, which does not run. */
+    SigningIdentity secondEndorser() {
+        return secondEndorser;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.grapevine.cli.warmup;
+
+import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.crypto.generate.OrganisationMaterial;
+import dev.grapevine.crypto.generate.OrganisationSpec;
+import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.msp.MspVersion;
+import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
+
+/** An organisation whose keys are made for one warm-up. */
+record ScratchOrganisation(OrganisationMaterial material, Msp msp, SignatureProvider provider) {
+    static ScratchOrganisation of(OrganisationSpec spec, SignatureProvider provider) {
+        OrganisationMaterial material =
+                OrganisationMaterial.generate(spec, Validity.startingNow(Instant.now()), new SecureRandom());
+        FabricMSPConfig config = material.mspConfig(material.customaryMspId());
+        return new ScratchOrganisation(
+                material, Msp.of(config, MspVersion.V3_0, provider).value(), provider);
+    }
+
+    FabricMSPConfig config() {
+        return material.mspConfig(msp.id());
+    }
+
+    MemberMaterial issue(String name, NodeRole role) {
+        return material.issue(name + "." + material.spec().domain(), role, List.of(ScratchNetwork.HOST));
+    }
+
+    X509SigningIdentity identity(MemberMaterial member) {
+        return member.identity().signingIdentity(msp, provider).value();
+    }
+}

@@ -1,0 +1,149 @@
+package dev.grapevine.cli.warmup;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the {@link Exercise} in the background while CPU time and memory are spare. Whatever goes wrong in it only ends it. */
+public final class WarmUp implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
+
+    /** The first rounds have only blocks, which a peer needs before it gets proposals. */
+    private static final int ROUNDS_OF_BLOCKS = 60;
+
+    /** The optimising compiler takes a method after 5,000 calls, and a round has about 50 proposals. */
+    private static final int ROUNDS = 240;
+
+    private static final long LEAST_HEAP = 96L << 20;
+    private static final double MOST_OF_HEAP = 0.6;
+
+    /** With this many times the open files as the limit, the two throw-away ledgers cannot keep a real one from opening. */
+    private static final int SPARE_FILES = 8;
+
+    private static final long STOP_SECONDS = 3;
+
+    private final LongSupplier work;
+    private final Thread thread = new Thread(this::run, "grapevine-warm-up");
+    private volatile boolean closed;
+
+    /**
+     * Creates a warm-up that does nothing before {@link #start}.
+     *
+     * @param work returns a number that changes whenever the real peer has served a client or committed a block
+     */
+    public WarmUp(LongSupplier work) {
+        this.work = work;
+        thread.setDaemon(true);
+    }
+
+    /** Returns at once. */
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            Processors processors = new Processors(Path.of("/"));
+            double quota = processors.quota();
+            Optional<String> obstacle = obstacle(quota);
+            if (obstacle.isPresent()) {
+                LOG.debug("Warm-up skipped: {}", obstacle.get());
+                return;
+            }
+            Turns turns = new Turns(processors.count(), quota, sample(processors), new SplittableRandom());
+            Exercise exercise = new Exercise(() -> awaitTurn(turns, processors));
+            String outcome = runMuted(exercise);
+            if (!closed) {
+                LOG.info(
+                        "Warm-up ended: blocks={} proposals={} reason={}",
+                        exercise.blocks(),
+                        exercise.proposals(),
+                        outcome);
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("Warm-up skipped: the system does not report its load", e);
+        }
+    }
+
+    private static Optional<String> obstacle(double quota) {
+        if (quota < 1) {
+            return Optional.of("the CPU quota is below one core");
+        }
+        if (Runtime.getRuntime().maxMemory() < LEAST_HEAP) {
+            return Optional.of("the heap is too small");
+        }
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                && system.getOpenFileDescriptorCount() * SPARE_FILES > system.getMaxFileDescriptorCount()) {
+            return Optional.of("file descriptors are scarce");
+        }
+        // Whoever switches that compiler off prefers little memory to speed.
+        String level = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .getVMOption("TieredStopAtLevel")
+                .getValue();
+        return level.equals("4") ? Optional.empty() : Optional.of("the optimising compiler is off");
+    }
+
+    /** Returns why the exercise has ended. */
+    private static String runMuted(Exercise exercise) {
+        Muting.begin();
+        try {
+            exercise.run(Path.of(System.getProperty("java.io.tmpdir")), ROUNDS_OF_BLOCKS, ROUNDS);
+            return "it is complete";
+        } catch (CancellationException e) {
+            return String.valueOf(e.getMessage());
+        } catch (InterruptedException e) {
+            return "the peer is stopping";
+        } catch (IOException | ExecutionException | TimeoutException | RuntimeException | LinkageError e) {
+            return "it has failed, which does not affect the peer: " + e;
+        } finally {
+            Muting.end();
+        }
+    }
+
+    private Turns.Sample sample(Processors processors) throws IOException {
+        return new Turns.Sample(
+                (double) System.nanoTime() / TimeUnit.SECONDS.toNanos(1), processors.times(), work.getAsLong());
+    }
+
+    private void awaitTurn(Turns turns, Processors processors) throws IOException, InterruptedException {
+        while (true) {
+            if (closed) {
+                throw new InterruptedException();
+            }
+            Runtime heap = Runtime.getRuntime();
+            if (heap.totalMemory() - heap.freeMemory() > MOST_OF_HEAP * heap.maxMemory()) {
+                throw new CancellationException("the peer needs the heap");
+            }
+            boolean allowed = turns.allows(sample(processors));
+            Optional<String> end = turns.end();
+            if (end.isPresent()) {
+                throw new CancellationException(end.get());
+            }
+            if (allowed) {
+                return;
+            }
+            LockSupport.parkNanos(Turns.WINDOW.toNanos());
+        }
+    }
+
+    /** Ends the warm-up, and waits a few seconds at most until its peers have stopped and its files are gone. */
+    @Override
+    public void close() {
+        closed = true;
+        thread.interrupt();
+        Uninterruptibles.joinUninterruptibly(thread, STOP_SECONDS, TimeUnit.SECONDS);
+    }
+}
