@@ -27,6 +27,11 @@
             <entrypoint>
               <java>/opt/grapevine/runtime/bin/java</java>
               <signed>-Xbootclasspath/a:${signed}</signed>
+              <archive>-XX:SharedArchiveFile=/opt/grapevine/classes.jsa</archive>
+              <diagnostic>-XX:+UnlockDiagnosticVMOptions</diagnostic>
+              <unmoved>-XX:ArchiveRelocationMode=0</unmoved>
+              <quietArchive>-Xlog:cds=off</quietArchive>
+              <quietPaths>-Xlog:class+path=off</quietPaths>
               <options>@/opt/grapevine/node.options</options>
               <jar>-jar</jar>
               <file>/opt/grapevine/grapevine.jar</file>
@@ -46,6 +51,7 @@
             <paths>
               <path><from>${folder}/system</from></path>
               <path><from>${folder}/grapevine</from><into>/opt/grapevine</into></path>
+              <path><from>${folder}/cds</from><into>/opt/grapevine</into></path>
             </paths>
             <permissions>
               <permission><file>/opt/grapevine/runtime/bin/*</file><mode>755</mode></permission>

@@ -2,24 +2,24 @@ package dev.grapevine.cli.demo;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Grapevine;
+import dev.grapevine.cli.warmup.Exercise;
 import dev.grapevine.crypto.generate.NetworkMaterial;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Starts a peer, has it join a channel and asks it, so that the virtual machine can note which classes that takes: see {@code config/launch}. */
+/** Starts a peer, has it join a channel, asks it, and runs blocks and proposals, so that the JVM can note which classes that takes: see {@code config/launch}. */
 final class Rehearsal {
     private static final long PERIOD_NANOS = Duration.ofMillis(200).toNanos();
     private static final int TRIES = 3_000;
 
     private Rehearsal() {}
 
-    /** Takes an empty folder. */
-    public static void main(String[] arguments) {
+    /** Takes an empty folder, whose subdirectory {@code peer0} is {@code FABRIC_CFG_PATH}. */
+    public static void main(String[] arguments) throws Exception {
         Path folder = Path.of(arguments[0]);
         DemoNetwork network = DemoNetwork.create(folder, 1);
-        String configuration = folder.resolve("peer0/core.yaml").toString();
-        new Thread(() -> System.exit(Grapevine.run("node", "start", "--config", configuration)), "node").start();
+        new Thread(() -> Grapevine.main(new String[] {"peer", "node", "start"}), "node").start();
         for (int tries = 0; tries < TRIES && !isJoined(network); tries++) {
             LockSupport.parkNanos(PERIOD_NANOS);
         }
@@ -28,7 +28,9 @@ final class Rehearsal {
         String organisation = "--msp-id=" + NetworkMaterial.mspId(1);
         int failures = Grapevine.run("channel", "info", "-c", DemoNetwork.CHANNEL, peer, caller, organisation)
                 + Grapevine.run("peers", "-c", DemoNetwork.CHANNEL, peer, caller, organisation)
+                + Grapevine.run("node", "start", "--help")
                 + Grapevine.run("--help");
+        Exercise.rehearse(folder);
         System.exit(failures);
     }
 

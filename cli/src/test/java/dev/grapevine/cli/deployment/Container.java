@@ -22,7 +22,7 @@ final class Container implements AutoCloseable {
         set -e
         mkdir upper work root
         mount -t overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work" overlay root
-        mkdir -p root/dev root/sys/fs/cgroup
+        mkdir -p root/dev root/etc root/proc root/sys/fs/cgroup
         mount -t proc proc root/proc
         for device in null zero random urandom; do touch root/dev/$device && mount --bind /dev/$device root/dev/$device; done
         ip link set lo up
@@ -81,6 +81,12 @@ final class Container implements AutoCloseable {
         return this;
     }
 
+    /** Runs a shell command on the container's files before the start. They are below {@code root}. */
+    Container prepare(String command) {
+        script.append(command).append('\n');
+        return this;
+    }
+
     /** Shows a limit where an engine does, but does not enforce it. */
     Container memory(long bytes) {
         script.append("echo %d >root/sys/fs/cgroup/memory.max\n".formatted(bytes));
@@ -100,9 +106,7 @@ final class Container implements AutoCloseable {
 
     /** Starts a command, or the image's own if there are no words. */
     Container start(String... words) throws IOException {
-        List<String> command =
-                new ArrayList<>(List.of("unshare", "--mount", "--net", "--uts", "--pid", "--kill-child"));
-        command.addAll(List.of("sh", "-c", script + "exec chroot root \"$@\"", "sh"));
+        List<String> command = new ArrayList<>(List.of("chroot", "root"));
         if (user != 0) {
             command.addAll(List.of("setpriv", "--reuid=" + user, "--regid=" + user, "--clear-groups"));
             command.addAll(List.of("--inh-caps=-all", "--bounding-set=-all", "--no-new-privs"));
@@ -113,6 +117,25 @@ final class Container implements AutoCloseable {
         if (words.length == 0) {
             image.config().get("Cmd").forEach(word -> command.add(word.asText()));
         }
+        return run(command);
+    }
+
+    /** Starts the image's entry point as the image's user. It needs no tools in the image. */
+    Container enter(String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("env", "--ignore-environment", "PATH=/usr/sbin:/usr/bin"));
+        variables.forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(
+                List.of("chroot", "--userspec=" + image.config().get("User").asText(), "root"));
+        image.config().get("Entrypoint").forEach(word -> command.add(word.asText()));
+        command.addAll(List.of(arguments));
+        return run(command);
+    }
+
+    private Container run(List<String> inside) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of("unshare", "--mount", "--net", "--uts", "--pid", "--kill-child"));
+        command.addAll(List.of("sh", "-c", script + "exec \"$@\"", "sh"));
+        command.addAll(inside);
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

@@ -154,6 +154,30 @@ class PeerImageTest {
     }
 
     @Test
+    void loadsItsClassesFromTheCdsArchiveAsAnyUser() throws Exception {
+        Container container =
+                plain().user(12345).variables(ImageChecks.CLASS_LOG).start();
+
+        container.await(STARTED);
+        ImageChecks.assertUsedTheArchive(container.log());
+    }
+
+    @Test
+    void runsQuietlyWithoutAUsableCdsArchive() throws Exception {
+        for (String spoiler : ImageChecks.SPOILERS) {
+            Container container = container().prepare(spoiler).start("grapevine", "--version");
+
+            assertThat(container.exitStatus()).as(spoiler).isZero();
+            assertThat(container.log()).as(spoiler).matches("grapevine \\S+\n");
+        }
+    }
+
+    @Test
+    void hasNoNativeLibrariesOfOtherPlatforms() throws Exception {
+        ImageChecks.assertHasOnlyItsOwnNativeLibraries(image);
+    }
+
+    @Test
     void startsAsInTheTestNetwork() throws Exception {
         Container container = container()
                 .mount(own, "/etc/hyperledger/fabric")
