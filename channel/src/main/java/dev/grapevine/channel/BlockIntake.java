@@ -40,6 +40,7 @@ final class BlockIntake {
 
     private final BlockSpread spread;
     private BiConsumer<VerifiedBlock, PkiId> delivery = (block, from) -> {};
+    private boolean stopped;
 
     /** @param spread spreads blocks where we speak the extensions; elsewhere they are pushed */
     BlockIntake(
@@ -188,7 +189,21 @@ final class BlockIntake {
             return;
         }
         SignedGossipMessage message = BlockMessage.of(block);
-        if (!store.add(block.number(), block.headerHash(), message)
+        if (view.isSpreading() && !view.ownOrganisation().capable().isEmpty()) {
+            ports.comm().compress(message, compressed -> gossip(block, compressed));
+        } else {
+            gossip(block, message);
+        }
+    }
+
+    /** Spreads no block whose compression ends after this. */
+    void stop() {
+        stopped = true;
+    }
+
+    private void gossip(VerifiedBlock block, SignedGossipMessage message) {
+        if (stopped
+                || !store.add(block.number(), block.headerHash(), message)
                 || view.ownOrganisation().all().isEmpty()) {
             return;
         }

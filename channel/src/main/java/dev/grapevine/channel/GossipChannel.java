@@ -287,6 +287,7 @@ public final class GossipChannel {
     /** Announces the leave with the next publication and in answers to pulls, and stops all other gossip in the channel. */
     public void leave() {
         own.leave();
+        blockIntake.stop();
         blockPull.stop();
         missed.stop();
         spread.stop();
@@ -300,6 +301,7 @@ public final class GossipChannel {
         periodic.stop();
         own.stop();
         earlyStateInfo.stop();
+        blockIntake.stop();
         blockPull.stop();
         missed.stop();
         spread.stop();

@@ -10,12 +10,17 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
 final class AcceptedMessage implements ReceivedMessage {
     private final Link link;
     private final SignedGossipMessage message;
-    private final BiConsumer<Link, Outgoing> answers;
+    private final int charge;
+    private final BiConsumer<Link, SignedGossipMessage> answers;
     private boolean held;
     private boolean released;
 
-    /** @param answers sends over the link, or over the one that has taken its place */
-    AcceptedMessage(Link link, SignedGossipMessage message, BiConsumer<Link, Outgoing> answers) {
+    /**
+     * @param charge the bytes that the link's intake counts for it
+     * @param answers sends over the link, or over the one that has taken its place
+     */
+    AcceptedMessage(Link link, SignedGossipMessage message, int charge, BiConsumer<Link, SignedGossipMessage> answers) {
+        this.charge = charge;
         this.link = link;
         this.message = message;
         this.answers = answers;
@@ -41,7 +46,7 @@ final class AcceptedMessage implements ReceivedMessage {
     private void release() {
         if (!released) {
             released = true;
-            link.intake().end(message.size());
+            link.intake().end(charge);
         }
     }
 
@@ -57,7 +62,7 @@ final class AcceptedMessage implements ReceivedMessage {
 
     @Override
     public void respond(SignedGossipMessage answer) {
-        answers.accept(link, Outgoing.answer(answer));
+        answers.accept(link, answer);
     }
 
     @Override

@@ -37,6 +37,15 @@ public interface Comm {
             Duration timeout,
             Consumer<Map<RemotePeer, String>> done);
 
+    /**
+     * Compresses a message with blocks once, for all peers to which it will be sent. Each link then sends the form that its peer accepts.
+     *
+     * @param done gets the message to send; at once and unchanged if it is not to be compressed
+     */
+    default void compress(SignedGossipMessage message, Consumer<SignedGossipMessage> done) {
+        done.accept(message);
+    }
+
     /** Dials and pings without a handshake. */
     void probe(RemotePeer peer, Consumer<Verdict<Boolean>> done);
 

@@ -14,6 +14,7 @@ import java.time.Duration;
  *     as in Fabric's sample file, whose code falls back to 20)
  * @param extensions whether we announce that we speak Grapevine's extensions; without, we are a plain Fabric peer
  * @param transport settings of connections
+ * @param compressBlocks whether blocks are sent compressed to peers that accept that ({@code peer.gossip.compressBlocks}, true)
  */
 public record CommConfig(
         Duration dialTimeout,
@@ -21,7 +22,8 @@ public record CommConfig(
         int recvBuffSize,
         int sendBuffSize,
         boolean extensions,
-        TransportConfig transport) {
+        TransportConfig transport,
+        boolean compressBlocks) {
     /** @throws IllegalArgumentException naming the key that is wrong */
     public CommConfig {
         Check.positive("peer.gossip.dialTimeout", dialTimeout);
@@ -30,13 +32,29 @@ public record CommConfig(
         Check.positive("peer.gossip.sendBuffSize", sendBuffSize);
     }
 
+    /** Settings with which blocks are compressed. */
+    public CommConfig(
+            Duration dialTimeout,
+            Duration connTimeout,
+            int recvBuffSize,
+            int sendBuffSize,
+            boolean extensions,
+            TransportConfig transport) {
+        this(dialTimeout, connTimeout, recvBuffSize, sendBuffSize, extensions, transport, true);
+    }
+
     /** Fabric's defaults. */
     public static CommConfig defaults() {
         return new CommConfig(Duration.ofSeconds(3), Duration.ofSeconds(2), 20, 200, true, TransportConfig.defaults());
     }
 
     public CommConfig withExtensions(boolean announced) {
-        return new CommConfig(dialTimeout, connTimeout, recvBuffSize, sendBuffSize, announced, transport);
+        return new CommConfig(
+                dialTimeout, connTimeout, recvBuffSize, sendBuffSize, announced, transport, compressBlocks);
+    }
+
+    public CommConfig withCompressBlocks(boolean compress) {
+        return new CommConfig(dialTimeout, connTimeout, recvBuffSize, sendBuffSize, extensions, transport, compress);
     }
 
     /** How close two dials must be to count as simultaneous: as long as one of them can take. */

@@ -2,10 +2,11 @@ package dev.grapevine.comm;
 
 import dev.grapevine.proto.Meters;
 
-/** The counters of this module, under Fabric's names; {@code gossip_comm_dropped} with its reason and {@code gossip_comm_streams} are ours. */
+/** The counters of this module, under Fabric's names; {@code gossip_comm_dropped}, {@code gossip_comm_saved_bytes} and {@code gossip_comm_streams} are ours. */
 final class CommCounters {
     private final Meters meters;
     private final Meters.Counter sent;
+    private final Meters.Counter saved;
     private final Meters.Counter received;
     private final Meters.Counter overflow;
     private final Meters.Gauge streams;
@@ -14,6 +15,7 @@ final class CommCounters {
     CommCounters(Meters meters) {
         this.meters = meters;
         this.sent = meters.counter("gossip_comm_messages_sent");
+        this.saved = meters.counter("gossip_comm_saved_bytes");
         this.received = meters.counter("gossip_comm_messages_received");
         this.overflow = meters.counter("gossip_comm_overflow_count");
         this.streams = meters.gauge("gossip_comm_streams");
@@ -27,8 +29,12 @@ final class CommCounters {
         streams.set(--open);
     }
 
-    void sent() {
+    /** Counts a message, which compression has made {@code savedBytes} smaller. */
+    void sent(int savedBytes) {
         sent.increment();
+        if (savedBytes > 0) {
+            saved.add(savedBytes);
+        }
     }
 
     void received() {

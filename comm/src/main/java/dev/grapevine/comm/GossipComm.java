@@ -36,6 +36,7 @@ public final class GossipComm implements Comm {
     private final CommCounters counters;
     private final ReceiveBudget receiveBudget;
     private final SendBudget sendBudget;
+    private final BlockCompression compression;
     private final Dialer dialer;
     private final DialTable dials;
     private final ClaimedAddresses addresses;
@@ -74,6 +75,7 @@ public final class GossipComm implements Comm {
         this.counters = new CommCounters(meters);
         this.receiveBudget = new ReceiveBudget(memory);
         this.sendBudget = new SendBudget(memory);
+        this.compression = new BlockCompression(config, workers);
         Handshake.Terms terms = new Handshake.Terms(
                 this.self,
                 new OwnIntroduction(self, scheduler, config.extensions()),
@@ -148,6 +150,11 @@ public final class GossipComm implements Comm {
             }
         }
         waiting.sealed();
+    }
+
+    @Override
+    public void compress(SignedGossipMessage message, Consumer<SignedGossipMessage> done) {
+        compression.compress(message, done);
     }
 
     @Override
@@ -266,7 +273,15 @@ public final class GossipComm implements Comm {
                 proven.connection(),
                 dial == null ? "inbound" : "outbound");
         FrameIntake intake = new FrameIntake(proven.stream(), config, receiveBudget);
-        links.admit(new Link(proven, dial, scheduler.nanoTime(), queue, intake, counters, linkOwner));
+        links.admit(new Link(proven, dial, scheduler.nanoTime(), queue, intake, compression, counters, linkOwner));
+    }
+
+    private void answer(Link link, SignedGossipMessage message) {
+        if (compression.sendsTo(link.remote())) {
+            compression.compress(message, compressed -> answer(link, Outgoing.answer(compressed)));
+        } else {
+            answer(link, Outgoing.answer(message));
+        }
     }
 
     private void answer(Link link, Outgoing outgoing) {
@@ -318,8 +333,8 @@ public final class GossipComm implements Comm {
 
     private final class LinkEvents implements Link.Owner {
         @Override
-        public void received(Link link, SignedGossipMessage message) {
-            new AcceptedMessage(link, message, GossipComm.this::answer).deliver(this::handle);
+        public void received(Link link, SignedGossipMessage message, int charge) {
+            new AcceptedMessage(link, message, charge, GossipComm.this::answer).deliver(this::handle);
         }
 
         /** Handles messages about links here, and hands the rest to the node. */

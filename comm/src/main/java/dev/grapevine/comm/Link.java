@@ -4,12 +4,15 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.compression.CompressedFrame;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A stream whose peer has proven its identity. */
 final class Link implements FrameStream.Listener {
     interface Owner {
-        void received(Link link, SignedGossipMessage message);
+        /** The peer sent a message, for which the intake counts {@code charge} bytes until it is done. */
+        void received(Link link, SignedGossipMessage message, int charge);
 
         /** The peer sent what is no message; the link has been ended for it. */
         void malformed(Link link, String detail);
@@ -31,6 +34,7 @@ final class Link implements FrameStream.Listener {
     private final long since;
     private final OutboundQueue queue;
     private final FrameIntake intake;
+    private final BlockCompression compression;
     private final CommCounters counters;
     private final Owner owner;
     private final Runnable resume = this::write;
@@ -46,6 +50,7 @@ final class Link implements FrameStream.Listener {
             long since,
             OutboundQueue queue,
             FrameIntake intake,
+            BlockCompression compression,
             CommCounters counters,
             Owner owner) {
         this.peer = peer;
@@ -53,6 +58,7 @@ final class Link implements FrameStream.Listener {
         this.since = since;
         this.queue = queue;
         this.intake = intake;
+        this.compression = compression;
         this.counters = counters;
         this.owner = owner;
     }
@@ -149,8 +155,10 @@ final class Link implements FrameStream.Listener {
     }
 
     private void write(Outgoing next) {
-        peer.stream().send(next.message().wire());
-        counters.sent();
+        SignedGossipMessage message = next.message();
+        ByteString frame = compression.sendsTo(remote()) ? message.compressedWire() : message.wire();
+        peer.stream().send(frame);
+        counters.sent(message.size() - frame.size());
     }
 
     @Override
@@ -163,19 +171,54 @@ final class Link implements FrameStream.Listener {
         if (state == State.ENDED) {
             return;
         }
+        if (compression.receivesFrom(remote()) && CompressedFrame.isCompressed(frame)) {
+            onCompressed(frame);
+            return;
+        }
         intake.begin(frame.size());
         SignedGossipMessage message;
         try {
             message = peer.stream().parse(frame);
         } catch (MalformedMessageException e) {
             intake.end(frame.size());
-            end("malformed");
-            peer.stream().abort("malformed envelope");
-            owner.malformed(this, String.valueOf(e.getMessage()));
+            malformed(e);
             return;
         }
-        owner.received(this, message);
+        owner.received(this, message, frame.size());
         counters.received();
+    }
+
+    /** The expanded size is charged before it is allocated. The link is read on meanwhile, so that no probe waits for a worker. */
+    private void onCompressed(ByteString frame) {
+        CompressedFrame compressed;
+        try {
+            compressed = CompressedFrame.parse(frame);
+        } catch (MalformedMessageException e) {
+            malformed(e);
+            return;
+        }
+        int charge = frame.size() + compressed.expandedSize();
+        intake.begin(charge);
+        compression.expand(compressed, (message, fault) -> {
+            if (message == null) {
+                intake.end(charge);
+                malformed(Objects.requireNonNull(fault));
+            } else if (state == State.ENDED) {
+                intake.end(charge);
+            } else {
+                owner.received(this, message, charge);
+                counters.received();
+            }
+        });
+        intake.next();
+    }
+
+    private void malformed(Throwable fault) {
+        if (state != State.ENDED) {
+            end("malformed");
+            peer.stream().abort("malformed envelope");
+        }
+        owner.malformed(this, String.valueOf(fault.getMessage()));
     }
 
     /** The intake, for whoever tells it when a message is done. */

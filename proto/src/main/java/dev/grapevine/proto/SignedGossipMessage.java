@@ -38,14 +38,22 @@ public final class SignedGossipMessage {
     /** The message that a message with a route was made of; null if it came with it. */
     private final @Nullable SignedGossipMessage bare;
 
+    /** The payload in compressed form; empty if there is none. */
+    private final ByteString compressed;
+
     private @Nullable Object reading;
 
     private SignedGossipMessage(ByteString wire, Envelope envelope, GossipMessage message) {
-        this(wire, envelope, message, null);
+        this(wire, envelope, message, null, ByteString.EMPTY);
     }
 
     private SignedGossipMessage(
-            ByteString wire, Envelope envelope, GossipMessage message, @Nullable SignedGossipMessage bare) {
+            ByteString wire,
+            Envelope envelope,
+            GossipMessage message,
+            @Nullable SignedGossipMessage bare,
+            ByteString compressed) {
+        this.compressed = compressed;
         this.bare = bare;
         this.wire = wire;
         this.envelope = envelope;
@@ -73,6 +81,15 @@ public final class SignedGossipMessage {
      */
     public static SignedGossipMessage of(Envelope envelope) throws MalformedMessageException {
         return of(envelope.toByteString(), envelope);
+    }
+
+    /**
+     * As {@link #of(Envelope)}, but a large payload is not copied.
+     *
+     * @throws MalformedMessageException if its payload is no gossip message
+     */
+    public static SignedGossipMessage sharing(Envelope envelope) throws MalformedMessageException {
+        return of(wireOf(envelope), envelope);
     }
 
     private static SignedGossipMessage of(ByteString wire, Envelope envelope) throws MalformedMessageException {
@@ -186,7 +203,8 @@ public final class SignedGossipMessage {
                                 .build())
                 .build();
         Envelope with = routeless.envelope.toBuilder().setUnknownFields(field).build();
-        return new SignedGossipMessage(routeless.wire.concat(field.toByteString()), with, message, routeless);
+        return new SignedGossipMessage(
+                routeless.wire.concat(field.toByteString()), with, message, routeless, compressed);
     }
 
     /** This message without its route, and without any other field that Fabric does not know beside the payload. */
@@ -200,7 +218,7 @@ public final class SignedGossipMessage {
         Envelope without = envelope.toBuilder()
                 .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                 .build();
-        return new SignedGossipMessage(wireOf(without), without, message);
+        return new SignedGossipMessage(wireOf(without), without, message, null, compressed);
     }
 
     /** The route it came with; empty if there is none or it does not parse. */
@@ -217,6 +235,23 @@ public final class SignedGossipMessage {
     /** The serialised envelope: what came in, and what goes out when the message is passed on. */
     public ByteString wire() {
         return wire;
+    }
+
+    /** This message with a compressed form of its payload, which stays with it when its route changes. */
+    public SignedGossipMessage withCompressed(ByteString payload) {
+        return new SignedGossipMessage(wire, envelope, message, null, payload);
+    }
+
+    /** The size of the compressed form that is held beside {@link #wire}; 0 if there is none. */
+    public int compressedSize() {
+        return compressed.size();
+    }
+
+    /** The serialised envelope for a peer that accepts compressed blocks. Without a compressed form, this is {@link #wire}. */
+    public ByteString compressedWire() {
+        return compressed.isEmpty()
+                ? wire
+                : wireOf(envelope.toBuilder().setPayload(compressed).build());
     }
 
     public Envelope envelope() {

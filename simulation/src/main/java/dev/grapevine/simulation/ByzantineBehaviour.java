@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.compression.CompressedFrame;
 import dev.grapevine.simulation.scenario.Behaviour;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +45,8 @@ final class ByzantineBehaviour {
 
     private static boolean carriesBlocks(ByteString frame) {
         try {
-            return SignedGossipMessage.parse(frame).carriesBlocks();
+            return CompressedFrame.isCompressed(frame)
+                    || SignedGossipMessage.parse(frame).carriesBlocks();
         } catch (MalformedMessageException e) {
             return false;
         }

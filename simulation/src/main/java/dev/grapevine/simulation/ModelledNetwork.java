@@ -9,6 +9,7 @@ import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** A simulation with modelled cryptography: the network, and an ordering service that makes what it orders. */
@@ -61,11 +62,18 @@ public final class ModelledNetwork {
         return network;
     }
 
-    /** Orders blocks of one transaction each. */
+    /** Orders blocks of one transaction each. Its bytes are random, so that compression does not lower the measured traffic. */
     public void order(int blocks, int bytes) {
         for (int number = 0; number < blocks; number++) {
-            network.order(chain.transaction(ByteString.copyFrom(new byte[bytes])));
+            byte[] noise = new byte[bytes];
+            new SplittableRandom(network.ordered()).nextBytes(noise);
+            order(ByteString.copyFrom(noise));
         }
+    }
+
+    /** Orders a block with one transaction of this content. */
+    void order(ByteString content) {
+        network.order(chain.transaction(content));
     }
 
     public void orderConfiguration() {

@@ -4,6 +4,7 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.ChannelId;
@@ -66,7 +67,7 @@ class BlockCostTest {
     /** In memory a frame arrives as the object that was sent, so the same bytes built twice are two objects. */
     private void see(ByteString frame) {
         try {
-            SignedGossipMessage message = SignedGossipMessage.parse(frame);
+            SignedGossipMessage message = Frame.parse(frame);
             if (message.type() == ContentCase.DATA_MSG) {
                 pushes++;
                 frames.computeIfAbsent(

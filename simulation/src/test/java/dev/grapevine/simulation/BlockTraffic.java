@@ -1,8 +1,8 @@
 package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.proto.MalformedMessageException;
-import dev.grapevine.proto.SignedGossipMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.PullMsgType;
 
@@ -14,7 +14,7 @@ final class BlockTraffic {
 
     void see(ByteString frame) {
         try {
-            count(SignedGossipMessage.parse(frame).message());
+            count(Frame.parse(frame).message());
         } catch (MalformedMessageException e) {
             throw new AssertionError("a peer of ours has sent what is no message", e);
         }

@@ -3,6 +3,7 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.MalformedMessageException;
@@ -43,7 +44,7 @@ class ByzantineTest {
     }
 
     private static SignedGossipMessage parsed(ByteString frame) throws MalformedMessageException {
-        return SignedGossipMessage.parse(frame);
+        return Frame.parse(frame);
     }
 
     @Test

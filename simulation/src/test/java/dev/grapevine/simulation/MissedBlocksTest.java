@@ -3,10 +3,10 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.proto.MalformedMessageException;
-import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault.Direction;
 import dev.grapevine.state.Ledger;
@@ -29,7 +29,7 @@ class MissedBlocksTest {
 
         private static boolean asks(ByteString frame) {
             try {
-                return switch (SignedGossipMessage.parse(frame).type()) {
+                return switch (Frame.parse(frame).type()) {
                     case HELLO, STATE_REQUEST -> true;
                     default -> false;
                 };

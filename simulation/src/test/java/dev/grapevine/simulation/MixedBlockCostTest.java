@@ -3,9 +3,9 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.proto.MalformedMessageException;
-import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
@@ -22,7 +22,7 @@ class MixedBlockCostTest {
 
     private void see(ByteString frame) {
         try {
-            pushes += SignedGossipMessage.parse(frame).type() == ContentCase.DATA_MSG ? 1 : 0;
+            pushes += Frame.parse(frame).type() == ContentCase.DATA_MSG ? 1 : 0;
         } catch (MalformedMessageException e) {
             throw new IllegalStateException("a peer sent what is no message", e);
         }

@@ -2,6 +2,7 @@ package dev.grapevine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.MspId;
 import java.time.Duration;
@@ -82,6 +83,10 @@ final class Scenario {
 
     void order(int blocks) {
         modelled.order(blocks, 500);
+    }
+
+    void order(ByteString content) {
+        modelled.order(content);
     }
 
     void orderConfiguration() {

@@ -4,8 +4,8 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.proto.MalformedMessageException;
-import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class StartCostTest {
 
     private void see(ByteString frame) {
         try {
-            if (SignedGossipMessage.parse(frame).type() == ContentCase.CONN) {
+            if (Frame.parse(frame).type() == ContentCase.CONN) {
                 introductions++;
             }
         } catch (MalformedMessageException e) {

@@ -70,7 +70,11 @@ public final class BlockStore {
     public boolean add(long number, ByteString headerHash, SignedGossipMessage message) {
         boolean isNew = remember(number, headerHash);
         if (isNew) {
-            held.put(number, new Held(message, memory.hold(message.size(), () -> held.remove(number))));
+            held.put(
+                    number,
+                    new Held(
+                            message,
+                            memory.hold(message.size() + message.compressedSize(), () -> held.remove(number))));
             while (held.size() > maxHeld) {
                 letGo(held.firstKey());
             }

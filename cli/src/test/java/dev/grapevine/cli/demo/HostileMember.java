@@ -16,6 +16,7 @@ import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
+import dev.grapevine.proto.compression.CompressedFrame;
 import dev.grapevine.proto.extension.Accusation;
 import dev.grapevine.proto.extension.DataDigest;
 import dev.grapevine.proto.extension.DataLease;
@@ -272,7 +273,9 @@ final class HostileMember {
         @Override
         public void onMessage(ByteString frame) {
             try {
-                SignedGossipMessage message = SignedGossipMessage.parse(frame);
+                SignedGossipMessage message = CompressedFrame.isCompressed(frame)
+                        ? CompressedFrame.parse(frame).expand()
+                        : SignedGossipMessage.parse(frame);
                 learn(message);
                 for (Envelope alive : message.message().getMemRes().getAliveList()) {
                     learn(SignedGossipMessage.of(alive));

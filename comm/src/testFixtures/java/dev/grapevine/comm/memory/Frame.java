@@ -1,7 +1,9 @@
 package dev.grapevine.comm.memory;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.compression.CompressedFrame;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param message what the bytes say; null if they are malformed
  */
 public record Frame(ByteString bytes, @Nullable SignedGossipMessage message) {
+    /** Reads a frame that was seen on the network, whether or not it is compressed. */
+    public static SignedGossipMessage parse(ByteString frame) throws MalformedMessageException {
+        return CompressedFrame.isCompressed(frame)
+                ? CompressedFrame.parse(frame).expand()
+                : SignedGossipMessage.parse(frame);
+    }
+
     boolean carriesBlocks() {
         return message != null && message.carriesBlocks();
     }

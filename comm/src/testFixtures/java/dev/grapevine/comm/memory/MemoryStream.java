@@ -5,6 +5,7 @@ import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.StreamEnd;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.compression.CompressedFrame;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -185,7 +186,8 @@ final class MemoryStream implements FrameStream {
     @SuppressWarnings("ReferenceEquality") // comparing the bytes would cost what this saves
     public SignedGossipMessage parse(ByteString frame) throws MalformedMessageException {
         SignedGossipMessage known = taken != null && taken.bytes() == frame ? taken.message() : null;
-        return known == null ? owner.parse(frame) : known;
+        // A node that does not expand a compressed frame must find it malformed, as on a real stream.
+        return known == null || CompressedFrame.isCompressed(frame) ? owner.parse(frame) : known;
     }
 
     @Override

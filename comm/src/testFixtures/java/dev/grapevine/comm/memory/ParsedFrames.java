@@ -3,6 +3,7 @@ package dev.grapevine.comm.memory;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.compression.CompressedFrame;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,7 @@ final class ParsedFrames {
 
     Frame frame(ByteString bytes) {
         try {
-            return new Frame(bytes, parse(bytes));
+            return new Frame(bytes, CompressedFrame.isCompressed(bytes) ? Frame.parse(bytes) : parse(bytes));
         } catch (MalformedMessageException e) {
             return new Frame(bytes, null);
         }

@@ -80,7 +80,8 @@ record MemberReader(Settings settings) {
                         settings.number(GOSSIP + "recvBuffSize", fabric.recvBuffSize(), 1),
                         settings.number(GOSSIP + "sendBuffSize", fabric.sendBuffSize(), 1),
                         settings.flag(GOSSIP + "extensions", fabric.extensions()),
-                        transport(fabric.transport())),
+                        transport(fabric.transport()),
+                        settings.flag(GOSSIP + "compressBlocks", fabric.compressBlocks())),
                 () -> fabric);
     }
 

@@ -16,6 +16,7 @@ final class Help {
             Map.entry("gossip_comm_messages_sent", "Gossip messages sent."),
             Map.entry("gossip_comm_messages_received", "Gossip messages received."),
             Map.entry("gossip_comm_overflow_count", "Messages not sent because the queue to a peer was full."),
+            Map.entry("gossip_comm_saved_bytes", "Bytes that were not sent because blocks were compressed."),
             Map.entry("gossip_comm_streams", "Open gossip streams, inbound and outbound."),
             Map.entry("gossip_membership_total_peers_known", "Other live peers in the channel."),
             Map.entry("gossip_rejected", "Rejected messages and connections, by reason."),

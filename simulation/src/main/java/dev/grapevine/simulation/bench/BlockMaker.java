@@ -18,7 +18,7 @@ import org.hyperledger.fabric.protos.common.Payload;
 /**
  * Makes a chain of blocks like those of an ordering service: envelopes of at most five kilobytes with a transaction id, random
  * data and a signature's worth of random bytes, one real orderer signature over each block. The data is cut from one piece of
- * noise, so that making a block takes little of the processors that are being measured.
+ * noise, so that making a block takes little of the processors that are being measured. The cuts follow each other, so the blocks do not compress.
  */
 final class BlockMaker {
     private static final int TRANSACTION_BYTES = 5 * 1024;
@@ -35,6 +35,7 @@ final class BlockMaker {
     private final ByteString data = noise(DATA_BYTES);
     private ByteString previousHash;
     private long next = 1;
+    private int cut;
 
     BlockMaker(ChannelId channel, BlockSigner signer, Block genesis) {
         this.channel = channel;
@@ -69,7 +70,8 @@ final class BlockMaker {
                 .setTxId(Hex.of(noise(ID_BYTES)))
                 .build();
         int size = Math.max(0, bytes - FRAMING_BYTES);
-        int start = random.nextInt(DATA_BYTES - size);
+        int start = cut + size > DATA_BYTES ? 0 : cut;
+        cut = start + size;
         Payload payload = Payload.newBuilder()
                 .setHeader(Header.newBuilder().setChannelHeader(header.toByteString()))
                 .setData(data.substring(start, start + size))

@@ -1,0 +1,92 @@
+package dev.grapevine.comm;
+
+import dev.grapevine.proto.Capability;
+import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.compression.CompressedFrame;
+import dev.grapevine.proto.time.Workers;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compresses and expands the blocks of one node on its workers. On the loop only.
+ *
+ * <p>A task takes a fraction of the time that verifying its block takes, so it goes before other work. The tasks run one at a time, which keeps
+ * the blocks in order and leaves the other workers to the rest of the node.
+ */
+final class BlockCompression {
+    private static final Logger LOG = LoggerFactory.getLogger(BlockCompression.class);
+
+    /** While this much waits to be compressed, further messages go uncompressed. The budgets of the links bound what waits to be expanded. */
+    private static final int MAX_WAITING_BYTES = 8 << 20;
+
+    private record Task(
+            Callable<SignedGossipMessage> work, BiConsumer<@Nullable SignedGossipMessage, @Nullable Throwable> done) {}
+
+    private final Workers workers;
+    private final boolean receives;
+    private final boolean sends;
+
+    /** The first task is running. */
+    private final Deque<Task> tasks = new ArrayDeque<>();
+
+    private int waitingBytes;
+
+    BlockCompression(CommConfig config, Workers workers) {
+        this.workers = workers;
+        this.receives = config.extensions();
+        this.sends = config.extensions() && config.compressBlocks();
+    }
+
+    /** The handshake decides, because the membership may still describe the version that ran at that address before. */
+    boolean sendsTo(ConnectionInfo peer) {
+        return sends && peer.revision() >= Capability.COMPRESSED_BLOCKS;
+    }
+
+    boolean receivesFrom(ConnectionInfo peer) {
+        return receives && peer.revision() >= Capability.COMPRESSED_BLOCKS;
+    }
+
+    /** See {@link Comm#compress}. */
+    void compress(SignedGossipMessage message, Consumer<SignedGossipMessage> done) {
+        if (!sends || waitingBytes >= MAX_WAITING_BYTES || !CompressedFrame.isEligible(message)) {
+            done.accept(message);
+            return;
+        }
+        waitingBytes += message.size();
+        add(new Task(() -> CompressedFrame.compress(message), (compressed, fault) -> {
+            waitingBytes -= message.size();
+            if (fault != null) {
+                LOG.error("A compression failed unexpectedly, so the message is sent uncompressed", fault);
+            }
+            done.accept(compressed == null ? message : compressed);
+        }));
+    }
+
+    /** Calls {@code done} with the message, or with the reason why there is none. */
+    void expand(CompressedFrame frame, BiConsumer<@Nullable SignedGossipMessage, @Nullable Throwable> done) {
+        add(new Task(frame::expand, done));
+    }
+
+    private void add(Task task) {
+        tasks.add(task);
+        if (tasks.size() == 1) {
+            run(task);
+        }
+    }
+
+    private void run(Task task) {
+        workers.submit(true, task.work(), (message, fault) -> {
+            tasks.remove();
+            if (!tasks.isEmpty()) {
+                run(tasks.element());
+            }
+            task.done().accept(message, fault);
+        });
+    }
+}
