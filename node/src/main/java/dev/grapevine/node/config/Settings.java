@@ -319,8 +319,8 @@ public final class Settings {
         String text = value.toString().strip();
         String inner = text.startsWith("[") && text.endsWith("]") ? text.substring(1, text.length() - 1) : text;
         return Arrays.stream(inner.split("[\\s,]+"))
-                .filter(item -> !item.isEmpty())
                 .map(item -> item.replaceAll("^[\"']|[\"']$", ""))
+                .filter(item -> !item.isEmpty())
                 .toList();
     }
 
