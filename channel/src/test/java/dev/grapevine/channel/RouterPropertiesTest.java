@@ -1,5 +1,6 @@
 package dev.grapevine.channel;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -13,11 +14,9 @@ import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
+import org.junit.jupiter.api.Test;
 
 /** A member of the channel may send anything: nothing is thrown, every hold is released, nothing grows without bound. */
 class RouterPropertiesTest {
@@ -39,31 +38,37 @@ class RouterPropertiesTest {
         return network.peer(ORG1, name, GossipConfig.defaults(), new ModelledCrypto(ORG1).join(CHANNEL, ORG1));
     }
 
-    @Property(tries = 300)
-    void noMessageMakesItThrowOrForgetAHold(@ForAll @Size(max = 20) List<Long> seeds) {
-        for (long seed : seeds) {
-            GossipMessage message = new MessageMaker(seed).message();
-            FakeReceived received = peer.receive(SignedGossipMessage.signed(message, sender.identity), sender);
-            network.runFor(Duration.ofMillis(1));
-            assertThat(received.releases).isEqualTo(received.holds);
-        }
-        assertThat(peer.delivered).isEmpty();
-        assertThat(peer.channel(CHANNEL).peers()).hasSizeLessThanOrEqualTo(1);
-        assertThat(peer.gossip.identityPull().size()).isLessThanOrEqualTo(2);
+    @Test
+    void noMessageMakesItThrowOrForgetAHold() {
+        forAll(300, inputs -> {
+            List<Long> seeds = inputs.list(0, 20, inputs::longValue);
+            for (long seed : seeds) {
+                GossipMessage message = new MessageMaker(seed).message();
+                FakeReceived received = peer.receive(SignedGossipMessage.signed(message, sender.identity), sender);
+                network.runFor(Duration.ofMillis(1));
+                assertThat(received.releases).isEqualTo(received.holds);
+            }
+            assertThat(peer.delivered).isEmpty();
+            assertThat(peer.channel(CHANNEL).peers()).hasSizeLessThanOrEqualTo(1);
+            assertThat(peer.gossip.identityPull().size()).isLessThanOrEqualTo(2);
+        });
     }
 
-    @Property(tries = 300)
-    void noBytesMakeItThrow(@ForAll byte[] payload) {
-        try {
-            SignedGossipMessage message = SignedGossipMessage.of(Envelope.newBuilder()
-                    .setPayload(ByteString.copyFrom(payload))
-                    .build());
-            FakeReceived received = peer.receive(message, sender);
-            network.runFor(Duration.ofMillis(1));
-            assertThat(received.releases).isEqualTo(received.holds);
-        } catch (MalformedMessageException e) {
-            assertThat(e).hasMessageContaining("gossip message");
-        }
+    @Test
+    void noBytesMakeItThrow() {
+        forAll(300, inputs -> {
+            byte[] payload = inputs.bytes();
+            try {
+                SignedGossipMessage message = SignedGossipMessage.of(Envelope.newBuilder()
+                        .setPayload(ByteString.copyFrom(payload))
+                        .build());
+                FakeReceived received = peer.receive(message, sender);
+                network.runFor(Duration.ofMillis(1));
+                assertThat(received.releases).isEqualTo(received.holds);
+            } catch (MalformedMessageException e) {
+                assertThat(e).hasMessageContaining("gossip message");
+            }
+        });
     }
 
     /** Random messages that are mostly well-formed: the fields of the schema with random presence and tempting values. */

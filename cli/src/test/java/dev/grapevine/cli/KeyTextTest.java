@@ -1,9 +1,8 @@
 package dev.grapevine.cli;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class KeyTextTest {
@@ -17,9 +16,12 @@ class KeyTextTest {
         assertThat(new KeyText().convert(KeyText.of("\uFFFD"))).isEqualTo("\uFFFD");
     }
 
-    @Property
-    void whatIsShownIsWhatWasMeant(@ForAll String key) {
-        assertThat(KeyText.of(key)).doesNotContain("\n", "\t", "\0");
-        assertThat(new KeyText().convert(KeyText.of(key))).isEqualTo(key);
+    @Test
+    void whatIsShownIsWhatWasMeant() {
+        forAll(inputs -> {
+            String key = inputs.text();
+            assertThat(KeyText.of(key)).doesNotContain("\n", "\t", "\0");
+            assertThat(new KeyText().convert(KeyText.of(key))).isEqualTo(key);
+        });
     }
 }

@@ -1,5 +1,6 @@
 package dev.grapevine.comm;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -11,8 +12,6 @@ import dev.grapevine.proto.extension.Extension;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.hyperledger.fabric.protos.gossip.Empty;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -149,29 +148,37 @@ class ReceivingTest {
         assertThat(node.rejected("malformed-envelope")).isEqualTo(1);
     }
 
-    @Property(tries = 300)
-    void endsTheLinkOrDeliversButNeverThrows(@ForAll byte[] bytes, @ForAll boolean asPayload) {
-        World fresh = new World();
-        World.Node node = fresh.node("node");
-        World.Stranger peer = fresh.stranger("peer");
-        FrameStream stream = peer.linkWith(node, ModelledCrypto.identity(World.ORG1, "peer"));
-        ByteString raw = ByteString.copyFrom(bytes);
+    @Test
+    void endsTheLinkOrDeliversButNeverThrows() {
+        forAll(300, inputs -> {
+            byte[] bytes = inputs.bytes();
+            boolean asPayload = inputs.bool();
+            World fresh = new World();
+            World.Node node = fresh.node("node");
+            World.Stranger peer = fresh.stranger("peer");
+            FrameStream stream = peer.linkWith(node, ModelledCrypto.identity(World.ORG1, "peer"));
+            ByteString raw = ByteString.copyFrom(bytes);
 
-        stream.send(asPayload ? Envelope.newBuilder().setPayload(raw).build().toByteString() : raw);
-        fresh.settle();
+            stream.send(
+                    asPayload ? Envelope.newBuilder().setPayload(raw).build().toByteString() : raw);
+            fresh.settle();
 
-        assertThat(peer.wasHungUpOn()).isEqualTo(node.rejected("malformed-envelope") == 1);
+            assertThat(peer.wasHungUpOn()).isEqualTo(node.rejected("malformed-envelope") == 1);
+        });
     }
 
-    @Property(tries = 300)
-    void refusesGarbageInPlaceOfAHandshakeAndNeverThrows(@ForAll byte[] bytes) {
-        World fresh = new World();
-        World.Node node = fresh.node("node");
-        World.Stranger peer = fresh.stranger("peer");
+    @Test
+    void refusesGarbageInPlaceOfAHandshakeAndNeverThrows() {
+        forAll(300, inputs -> {
+            byte[] bytes = inputs.bytes();
+            World fresh = new World();
+            World.Node node = fresh.node("node");
+            World.Stranger peer = fresh.stranger("peer");
 
-        peer.dial(node).send(ByteString.copyFrom(bytes));
-        fresh.settle();
+            peer.dial(node).send(ByteString.copyFrom(bytes));
+            fresh.settle();
 
-        assertThat(peer.wasHungUpOn()).isTrue();
+            assertThat(peer.wasHungUpOn()).isTrue();
+        });
     }
 }

@@ -1,50 +1,54 @@
 package dev.grapevine.crypto;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Inputs;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.Tuple;
+import org.junit.jupiter.api.Test;
 
 /** The scan against a model of the rule that shares nothing with it: parse as Go does, serialise as Go does, compare. */
 class TransactionScanPropertiesTest {
-    @Property(tries = 20_000)
-    void agreesWithParsingAndSerialisingAsGoDoes(@ForAll("entries") byte[] entry) {
-        assertThat(TransactionScan.isWellFormed(ByteString.copyFrom(entry)))
-                .isEqualTo(GoEnvelope.survivesRoundTrip(entry));
+    @Test
+    void agreesWithParsingAndSerialisingAsGoDoes() {
+        forAll(20_000, inputs -> {
+            byte[] entry = entry(inputs);
+            assertThat(TransactionScan.isWellFormed(ByteString.copyFrom(entry)))
+                    .isEqualTo(GoEnvelope.survivesRoundTrip(entry));
+        });
     }
 
-    @Property(tries = 5_000)
-    void agreesOnArbitraryBytesToo(@ForAll byte[] entry) {
-        assertThat(TransactionScan.isWellFormed(ByteString.copyFrom(entry)))
-                .isEqualTo(GoEnvelope.survivesRoundTrip(entry));
+    @Test
+    void agreesOnArbitraryBytesToo() {
+        forAll(5_000, inputs -> {
+            byte[] entry = inputs.bytes();
+            assertThat(TransactionScan.isWellFormed(ByteString.copyFrom(entry)))
+                    .isEqualTo(GoEnvelope.survivesRoundTrip(entry));
+        });
     }
 
-    @Property(tries = 5_000)
-    void readsAnyHeaderWithoutFailing(@ForAll("entries") byte[] entry) {
-        assertThat(TransactionHeader.of(ByteString.copyFrom(entry))).isNotNull();
+    @Test
+    void readsAnyHeaderWithoutFailing() {
+        forAll(5_000, inputs -> {
+            byte[] entry = entry(inputs);
+            assertThat(TransactionHeader.of(ByteString.copyFrom(entry))).isNotNull();
+        });
     }
 
     /** Mostly an envelope of the right form, then anything, then perhaps a few bytes overwritten. */
-    @Provide
-    Arbitrary<byte[]> entries() {
-        Arbitrary<List<byte[]>> head = Arbitraries.frequencyOf(
-                Tuple.of(4, Arbitraries.just(List.of(bytesField(1, 1), bytesField(2, 1)))),
-                Tuple.of(1, fields().list().ofMaxSize(3)));
-        Arbitrary<List<byte[]>> tail = fields().list().ofMaxSize(4);
-        Arbitrary<List<Integer>> overwritten =
-                Arbitraries.integers().between(0, 1 << 20).list().ofMaxSize(2);
-        Arbitrary<Boolean> mutated = Arbitraries.frequency(Tuple.of(2, false), Tuple.of(1, true));
-        return Combinators.combine(head, tail, overwritten, mutated)
-                .as((start, end, at, mutate) -> assemble(start, end, mutate ? at : List.of()));
+    private static byte[] entry(Inputs inputs) {
+        return inputs.composed(() -> {
+            boolean regular = inputs.oneOf(List.of(true, true, true, true, false));
+            List<byte[]> head =
+                    regular ? List.of(bytesField(1, 1), bytesField(2, 1)) : inputs.list(0, 3, () -> anyField(inputs));
+            List<byte[]> tail = inputs.list(0, 4, () -> anyField(inputs));
+            boolean mutated = inputs.oneOf(List.of(false, false, true));
+            List<Integer> overwritten = mutated ? inputs.list(0, 2, () -> inputs.integer(0, 1 << 20)) : List.of();
+            return assemble(head, tail, overwritten);
+        });
     }
 
     private static byte[] assemble(List<byte[]> head, List<byte[]> tail, List<Integer> overwritten) {
@@ -60,13 +64,12 @@ class TransactionScanPropertiesTest {
         return entry;
     }
 
-    private static Arbitrary<byte[]> fields() {
-        Arbitrary<Integer> numbers =
-                Arbitraries.of(1, 1, 2, 2, 3, 4, 15, 16, 2047, (1 << 29) - 1, 1 << 29, Integer.MAX_VALUE, 0);
-        Arbitrary<Integer> types = Arbitraries.of(0, 1, 2, 2, 2, 3, 3, 4, 5, 6, 7);
-        Arbitrary<Integer> padding = Arbitraries.of(0, 0, 0, 0, 1, 2);
-        Arbitrary<Integer> content = Arbitraries.integers().between(0, 3);
-        return Combinators.combine(numbers, types, padding, padding, content).as(TransactionScanPropertiesTest::field);
+    private static byte[] anyField(Inputs inputs) {
+        int number =
+                inputs.oneOf(List.of(1, 1, 2, 2, 3, 4, 15, 16, 2047, (1 << 29) - 1, 1 << 29, Integer.MAX_VALUE, 0));
+        int type = inputs.oneOf(List.of(0, 1, 2, 2, 2, 3, 3, 4, 5, 6, 7));
+        List<Integer> paddings = List.of(0, 0, 0, 0, 1, 2);
+        return field(number, type, inputs.oneOf(paddings), inputs.oneOf(paddings), inputs.integer(0, 3));
     }
 
     private static byte[] field(int number, int type, int tagPadding, int valuePadding, int content) {

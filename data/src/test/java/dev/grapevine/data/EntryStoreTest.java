@@ -1,5 +1,6 @@
 package dev.grapevine.data;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -13,10 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 /** The entries of a peer, and how it compares them with those of another. */
@@ -37,40 +34,48 @@ class EntryStoreTest {
                 .toList();
     }
 
-    @Property
-    void neitherOrderNorRepetitionNorContradictionChangesWhatIsHeldInTheEnd(
-            @ForAll @Size(max = 30) List<@IntRange(max = 47) Integer> numbers, @ForAll long seed) {
-        List<Entry> entries = said(numbers);
-        List<Entry> others = new ArrayList<>(entries);
-        others.addAll(entries.subList(0, entries.size() / 2));
-        Collections.shuffle(others, new Random(seed));
+    @Test
+    void neitherOrderNorRepetitionNorContradictionChangesWhatIsHeldInTheEnd() {
+        forAll(inputs -> {
+            List<Integer> numbers = inputs.list(0, 30, () -> inputs.integer(0, 47));
+            long seed = inputs.longValue();
+            List<Entry> entries = said(numbers);
+            List<Entry> others = new ArrayList<>(entries);
+            others.addAll(entries.subList(0, entries.size() / 2));
+            Collections.shuffle(others, new Random(seed));
 
-        assertThat(names(holding(others))).isEqualTo(names(holding(entries)));
+            assertThat(names(holding(others))).isEqualTo(names(holding(entries)));
+        });
     }
 
     private static Set<Long> names(EntryStore store) {
         return new TreeSet<>(Arrays.stream(store.names()).boxed().toList());
     }
 
-    @Property
-    void digestsDifferInThosePartsInWhichTheNamesDo(
-            @ForAll Set<Long> common, @ForAll @Size(max = 5) Set<Long> more, @ForAll long seed) {
-        long salt = new Random(seed).nextLong();
-        Set<Long> all = new TreeSet<>(common);
-        all.addAll(more);
-        PartDigest one = PartDigest.of(Part.ALL, salt, array(common));
-        PartDigest other = PartDigest.of(Part.ALL, salt, array(all));
+    @Test
+    void digestsDifferInThosePartsInWhichTheNamesDo() {
+        forAll(inputs -> {
+            Set<Long> common = inputs.set(inputs::longValue);
+            Set<Long> more = inputs.set(0, 5, inputs::longValue);
+            long seed = inputs.longValue();
+            long salt = new Random(seed).nextLong();
+            Set<Long> all = new TreeSet<>(common);
+            all.addAll(more);
+            PartDigest one = PartDigest.of(Part.ALL, salt, array(common));
+            PartDigest other = PartDigest.of(Part.ALL, salt, array(all));
 
-        List<Part> expected = Stream.of(all)
-                .flatMap(Set::stream)
-                .filter(name -> !common.contains(name))
-                .map(name -> new Part(name >>> 58 << 58, 6))
-                .distinct()
-                .toList();
-        assertThat(one.differing(other)).containsExactlyInAnyOrderElementsOf(expected);
-        one.differing(other).forEach(part -> {
-            PartDigest finer = PartDigest.of(part, salt, array(common));
-            assertThat(finer.differing(PartDigest.of(part, salt, array(all)))).isNotEmpty();
+            List<Part> expected = Stream.of(all)
+                    .flatMap(Set::stream)
+                    .filter(name -> !common.contains(name))
+                    .map(name -> new Part(name >>> 58 << 58, 6))
+                    .distinct()
+                    .toList();
+            assertThat(one.differing(other)).containsExactlyInAnyOrderElementsOf(expected);
+            one.differing(other).forEach(part -> {
+                PartDigest finer = PartDigest.of(part, salt, array(common));
+                assertThat(finer.differing(PartDigest.of(part, salt, array(all))))
+                        .isNotEmpty();
+            });
         });
     }
 
@@ -98,17 +103,27 @@ class EntryStoreTest {
         assertThat(store.lackOfRoom(others.claim(), 1)).isEmpty();
     }
 
-    @Property(tries = 100)
-    void ofWhoWritesTooMuchAllKeepTheSame(@ForAll long seed) {
-        DataLimits limits = new DataLimits(
-                256, 1_000, 100, 100_000, 4, 100_000, 100, DataLimits.defaults().lifetime());
-        List<Entry> entries = new ArrayList<>(IntStream.range(0, 20)
-                .mapToObj(number -> Words.entry(0, 1, Statement.of("map/test", "key" + number, ByteString.EMPTY)))
-                .toList());
-        EntryStore one = keeping(entries, limits);
-        Collections.shuffle(entries, new Random(seed));
+    @Test
+    void ofWhoWritesTooMuchAllKeepTheSame() {
+        forAll(100, inputs -> {
+            long seed = inputs.longValue();
+            DataLimits limits = new DataLimits(
+                    256,
+                    1_000,
+                    100,
+                    100_000,
+                    4,
+                    100_000,
+                    100,
+                    DataLimits.defaults().lifetime());
+            List<Entry> entries = new ArrayList<>(IntStream.range(0, 20)
+                    .mapToObj(number -> Words.entry(0, 1, Statement.of("map/test", "key" + number, ByteString.EMPTY)))
+                    .toList());
+            EntryStore one = keeping(entries, limits);
+            Collections.shuffle(entries, new Random(seed));
 
-        assertThat(names(keeping(entries, limits))).isEqualTo(names(one)).hasSize(8);
+            assertThat(names(keeping(entries, limits))).isEqualTo(names(one)).hasSize(8);
+        });
     }
 
     private static EntryStore keeping(List<Entry> entries, DataLimits limits) {

@@ -1,8 +1,10 @@
 package dev.grapevine.data;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Inputs;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -10,12 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
 
 /**
  * Three peers write and listen to each other now and then. The model keeps every word for ever; a peer keeps only the last word of each. What sets
@@ -34,40 +31,44 @@ class ReadingTest {
      */
     record Word(int writer, int number, int key, boolean adds, long changes, boolean removes) {}
 
-    @Provide
-    Arbitrary<List<Step>> steps() {
-        Arbitrary<Integer> peer = Arbitraries.integers().between(0, PEERS - 1);
-        Arbitrary<Integer> key = Arbitraries.integers().between(0, KEYS - 1);
-        return Combinators.combine(peer, peer, key, Arbitraries.of(true, false))
-                .as(Step::new)
-                .list()
-                .ofMaxSize(30);
+    private static List<Step> steps(Inputs inputs) {
+        return inputs.list(
+                0,
+                30,
+                () -> new Step(
+                        inputs.integer(0, PEERS - 1),
+                        inputs.integer(0, PEERS - 1),
+                        inputs.integer(0, KEYS - 1),
+                        inputs.bool()));
     }
 
     private static <T> List<T> forEachPeer(Supplier<T> make) {
         return Stream.generate(make).limit(PEERS).toList();
     }
 
-    @Property(tries = 200)
-    void eachReadingSaysWhatTheModelSays(@ForAll("steps") List<Step> steps) {
-        List<EntryStore> stores = forEachPeer(() -> new EntryStore(DataLimits.defaults()));
-        List<Set<Word>> heard = forEachPeer(HashSet::new);
-        for (int number = 1; number <= steps.size(); number++) {
-            Step step = steps.get(number - 1);
-            if (step.peer == step.other) {
-                write(step, number, stores.get(step.peer));
-                heard.get(step.peer).add(word(step, number, heard.get(step.peer)));
-            } else {
-                EntryStore other = stores.get(step.other);
-                for (long name : other.names()) {
-                    take(stores.get(step.peer), other.find(name));
+    @Test
+    void eachReadingSaysWhatTheModelSays() {
+        forAll(200, inputs -> {
+            List<Step> steps = steps(inputs);
+            List<EntryStore> stores = forEachPeer(() -> new EntryStore(DataLimits.defaults()));
+            List<Set<Word>> heard = forEachPeer(HashSet::new);
+            for (int number = 1; number <= steps.size(); number++) {
+                Step step = steps.get(number - 1);
+                if (step.peer == step.other) {
+                    write(step, number, stores.get(step.peer));
+                    heard.get(step.peer).add(word(step, number, heard.get(step.peer)));
+                } else {
+                    EntryStore other = stores.get(step.other);
+                    for (long name : other.names()) {
+                        take(stores.get(step.peer), other.find(name));
+                    }
+                    heard.get(step.peer).addAll(heard.get(step.other));
                 }
-                heard.get(step.peer).addAll(heard.get(step.other));
+                for (int peer = 0; peer < PEERS; peer++) {
+                    compare(stores.get(peer), heard.get(peer));
+                }
             }
-            for (int peer = 0; peer < PEERS; peer++) {
-                compare(stores.get(peer), heard.get(peer));
-            }
-        }
+        });
     }
 
     private static void take(EntryStore store, Entry entry) {

@@ -1,18 +1,15 @@
 package dev.grapevine.data;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Inputs;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
 
 /**
  * Three peers add and remove an element and hear of each other now and then. The model keeps every word for ever, with all that its speaker had
@@ -36,35 +33,34 @@ class SetRuleTest {
         }
     }
 
-    @Provide
-    Arbitrary<List<Step>> steps() {
-        Arbitrary<Integer> peer = Arbitraries.integers().between(0, PEERS - 1);
-        return Combinators.combine(peer, peer, Arbitraries.of(true, false))
-                .as(Step::new)
-                .list()
-                .ofMaxSize(40);
+    private static List<Step> steps(Inputs inputs) {
+        return inputs.list(
+                0, 40, () -> new Step(inputs.integer(0, PEERS - 1), inputs.integer(0, PEERS - 1), inputs.bool()));
     }
 
-    @Property
-    void whatNobodyHasAnsweredDecides(@ForAll("steps") List<Step> steps) {
-        List<Slot> slots = new ArrayList<>(List.of(Slot.EMPTY, Slot.EMPTY, Slot.EMPTY));
-        List<Set<Word>> heard = List.of(new HashSet<>(), new HashSet<>(), new HashSet<>());
-        for (int number = 0; number < steps.size(); number++) {
-            Step step = steps.get(number);
-            if (step.peer == step.other) {
-                say(step, number, slots, heard.get(step.peer));
-            } else {
-                listen(step, slots);
-                heard.get(step.peer).addAll(heard.get(step.other));
+    @Test
+    void whatNobodyHasAnsweredDecides() {
+        forAll(inputs -> {
+            List<Step> steps = steps(inputs);
+            List<Slot> slots = new ArrayList<>(List.of(Slot.EMPTY, Slot.EMPTY, Slot.EMPTY));
+            List<Set<Word>> heard = List.of(new HashSet<>(), new HashSet<>(), new HashSet<>());
+            for (int number = 0; number < steps.size(); number++) {
+                Step step = steps.get(number);
+                if (step.peer == step.other) {
+                    say(step, number, slots, heard.get(step.peer));
+                } else {
+                    listen(step, slots);
+                    heard.get(step.peer).addAll(heard.get(step.other));
+                }
+                for (int peer = 0; peer < PEERS; peer++) {
+                    List<Word> open = open(heard.get(peer));
+                    assertThat(SetRule.ADDITION_WINS.contains(slots.get(peer), Words.NOW))
+                            .isEqualTo(open.stream().anyMatch(Word::added));
+                    assertThat(SetRule.REMOVAL_WINS.contains(slots.get(peer), Words.NOW))
+                            .isEqualTo(!open.isEmpty() && open.stream().allMatch(Word::added));
+                }
             }
-            for (int peer = 0; peer < PEERS; peer++) {
-                List<Word> open = open(heard.get(peer));
-                assertThat(SetRule.ADDITION_WINS.contains(slots.get(peer), Words.NOW))
-                        .isEqualTo(open.stream().anyMatch(Word::added));
-                assertThat(SetRule.REMOVAL_WINS.contains(slots.get(peer), Words.NOW))
-                        .isEqualTo(!open.isEmpty() && open.stream().allMatch(Word::added));
-            }
-        }
+        });
     }
 
     private static void say(Step step, int number, List<Slot> slots, Set<Word> heard) {

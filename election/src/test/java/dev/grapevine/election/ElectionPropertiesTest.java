@@ -1,32 +1,32 @@
 package dev.grapevine.election;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.random.RandomGenerator;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.DoubleRange;
-import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
 
 /** Once the network is quiet, exactly one peer leads and goes on leading, whatever happened before. */
 class ElectionPropertiesTest {
-    @Property(tries = 200)
-    void afterLossPartitionsAndYieldsExactlyOneLeads(
-            @ForAll long seed,
-            @ForAll @IntRange(min = 1, max = 20) int size,
-            @ForAll @DoubleRange(max = 0.9) double loss) {
-        Organisation organisation = new Organisation(seed, size);
-        organisation.lose(loss);
-        organisation.startAll();
-        disturb(organisation, organisation.time.newRandom());
+    @Test
+    void afterLossPartitionsAndYieldsExactlyOneLeads() {
+        forAll(200, inputs -> {
+            long seed = inputs.longValue();
+            int size = inputs.integer(1, 20);
+            double loss = inputs.integer(0, 90) / 100.0;
+            Organisation organisation = new Organisation(seed, size);
+            organisation.lose(loss);
+            organisation.startAll();
+            disturb(organisation, organisation.time.newRandom());
 
-        organisation.heal();
-        organisation.runFor(120);
+            organisation.heal();
+            organisation.runFor(120);
 
-        assertThat(organisation.leaders()).hasSize(1);
-        int leader = organisation.leaders().get(0);
-        organisation.runFor(60);
-        assertThat(organisation.leaders()).containsExactly(leader);
+            assertThat(organisation.leaders()).hasSize(1);
+            int leader = organisation.leaders().get(0);
+            organisation.runFor(60);
+            assertThat(organisation.leaders()).containsExactly(leader);
+        });
     }
 
     private static void disturb(Organisation organisation, RandomGenerator random) {

@@ -1,5 +1,6 @@
 package dev.grapevine.orderer;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -7,9 +8,6 @@ import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class BatchCutterTest {
@@ -40,23 +38,28 @@ class BatchCutterTest {
         assertThat(cutter.isEmpty()).isTrue();
     }
 
-    @Property
-    void keepsEveryTransactionOnceInOrderAndEveryBatchWithinLimits(
-            @ForAll List<@IntRange(min = 1, max = 150) Integer> sizes) {
-        BatchCutter fresh = new BatchCutter();
-        List<List<PendingEnvelope>> batches = new ArrayList<>();
-        sizes.forEach(size -> batches.addAll(fresh.add(pending(size), LIMITS)));
-        if (!fresh.isEmpty()) {
-            batches.add(fresh.cut());
-        }
+    @Test
+    void keepsEveryTransactionOnceInOrderAndEveryBatchWithinLimits() {
+        forAll(inputs -> {
+            List<Integer> sizes = inputs.list(() -> inputs.integer(1, 150));
+            BatchCutter fresh = new BatchCutter();
+            List<List<PendingEnvelope>> batches = new ArrayList<>();
+            sizes.forEach(size -> batches.addAll(fresh.add(pending(size), LIMITS)));
+            if (!fresh.isEmpty()) {
+                batches.add(fresh.cut());
+            }
 
-        assertThat(batches.stream().flatMap(List::stream).map(one -> (int) one.size()))
-                .containsExactlyElementsOf(sizes);
-        assertThat(batches).allSatisfy(batch -> {
-            assertThat(batch).hasSizeBetween(1, 3);
-            assertThat(batch.size() == 1
-                            || batch.stream().mapToLong(PendingEnvelope::size).sum() <= 100)
-                    .isTrue();
+            assertThat(batches.stream().flatMap(List::stream).map(one -> (int) one.size()))
+                    .containsExactlyElementsOf(sizes);
+            assertThat(batches).allSatisfy(batch -> {
+                assertThat(batch).hasSizeBetween(1, 3);
+                assertThat(batch.size() == 1
+                                || batch.stream()
+                                                .mapToLong(PendingEnvelope::size)
+                                                .sum()
+                                        <= 100)
+                        .isTrue();
+            });
         });
     }
 

@@ -1,11 +1,9 @@
 package dev.grapevine.proto;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,9 +33,12 @@ class GoDurationTest {
         assertThat(GoDuration.parse(text)).isEmpty();
     }
 
-    @Property
-    void readsBackWhatItIsGivenInNanoseconds(@ForAll @LongRange(min = 0) long nanos) {
-        assertThat(GoDuration.parse(nanos + "ns")).contains(Duration.ofNanos(nanos));
+    @Test
+    void readsBackWhatItIsGivenInNanoseconds() {
+        forAll(inputs -> {
+            long nanos = inputs.longValue(0, Long.MAX_VALUE);
+            assertThat(GoDuration.parse(nanos + "ns")).contains(Duration.ofNanos(nanos));
+        });
     }
 
     @ParameterizedTest

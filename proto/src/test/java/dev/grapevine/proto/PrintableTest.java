@@ -1,5 +1,6 @@
 package dev.grapevine.proto;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -7,8 +8,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,8 +57,11 @@ class PrintableTest {
         assertThat(new MspId(FORGED).name()).isEqualTo(FORGED);
     }
 
-    @Property(tries = 500)
-    void nothingShownHasAControlCharacter(@ForAll String text) {
-        assertThat(Printable.of(text).codePoints()).noneMatch(Character::isISOControl);
+    @Test
+    void nothingShownHasAControlCharacter() {
+        forAll(500, inputs -> {
+            String text = inputs.text();
+            assertThat(Printable.of(text).codePoints()).noneMatch(Character::isISOControl);
+        });
     }
 }

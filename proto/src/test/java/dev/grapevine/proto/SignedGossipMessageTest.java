@@ -1,14 +1,12 @@
 package dev.grapevine.proto;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.extension.Route;
 import java.util.Arrays;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.hyperledger.fabric.protos.gossip.AliveMessage;
 import org.hyperledger.fabric.protos.gossip.DataMessage;
 import org.hyperledger.fabric.protos.gossip.Envelope;
@@ -138,14 +136,17 @@ class SignedGossipMessageTest {
         assertThatThrownBy(() -> SignedGossipMessage.parse(wire)).isInstanceOf(MalformedMessageException.class);
     }
 
-    @Property(tries = 2000)
-    void anyBytesEitherParseOrAreRefused(@ForAll @Size(max = 300) byte[] bytes) {
-        ByteString wire = ByteString.copyFrom(bytes);
-        try {
-            assertThat(SignedGossipMessage.parse(wire).wire()).isEqualTo(wire);
-        } catch (MalformedMessageException refused) {
-            assertThat(refused).hasMessageContaining("gossip");
-        }
+    @Test
+    void anyBytesEitherParseOrAreRefused() {
+        forAll(2000, inputs -> {
+            byte[] bytes = inputs.bytes(300);
+            ByteString wire = ByteString.copyFrom(bytes);
+            try {
+                assertThat(SignedGossipMessage.parse(wire).wire()).isEqualTo(wire);
+            } catch (MalformedMessageException refused) {
+                assertThat(refused).hasMessageContaining("gossip");
+            }
+        });
     }
 
     @Test

@@ -1,18 +1,16 @@
 package dev.grapevine.state;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
 import org.hyperledger.fabric.protos.gossip.RemoteStateResponse;
+import org.junit.jupiter.api.Test;
 
 /** One honest source is enough, whatever the others do, and no block is committed twice or out of order. */
 class CatchUpPropertyTest {
@@ -30,25 +28,27 @@ class CatchUpPropertyTest {
         FITFUL
     }
 
-    @Property(tries = 60)
-    void oneHonestSourceIsEnough(
-            @ForAll long seed,
-            @ForAll @Size(min = 1, max = 5) List<Conduct> others,
-            @ForAll @IntRange(max = 1) int revision) {
-        Network network = new Network(seed, Chain.of(HEIGHT));
-        network.peer("honest", HEIGHT).revision = revision;
-        for (int index = 0; index < others.size(); index++) {
-            Peer peer = network.peer("other" + index, HEIGHT);
-            peer.revision = index % 2;
-            behave(network, peer, others.get(index));
-        }
-        Peer late = network.peer("late", 1);
-        network.start();
+    @Test
+    void oneHonestSourceIsEnough() {
+        forAll(60, inputs -> {
+            long seed = inputs.longValue();
+            List<Conduct> others = inputs.list(1, 5, () -> inputs.oneOf(List.of(Conduct.values())));
+            int revision = inputs.integer(0, 1);
+            Network network = new Network(seed, Chain.of(HEIGHT));
+            network.peer("honest", HEIGHT).revision = revision;
+            for (int index = 0; index < others.size(); index++) {
+                Peer peer = network.peer("other" + index, HEIGHT);
+                peer.revision = index % 2;
+                behave(network, peer, others.get(index));
+            }
+            Peer late = network.peer("late", 1);
+            network.start();
 
-        assertThat(network.time.runUntil(() -> late.height() == HEIGHT, Duration.ofSeconds(60)))
-                .isTrue();
-        assertThat(late.committed).hasSize(HEIGHT - 1).isSorted().doesNotHaveDuplicates();
-        assertThat(late.blocks()).isEqualTo(network.chain.blocks());
+            assertThat(network.time.runUntil(() -> late.height() == HEIGHT, Duration.ofSeconds(60)))
+                    .isTrue();
+            assertThat(late.committed).hasSize(HEIGHT - 1).isSorted().doesNotHaveDuplicates();
+            assertThat(late.blocks()).isEqualTo(network.chain.blocks());
+        });
     }
 
     private static void behave(Network network, Peer peer, Conduct conduct) {

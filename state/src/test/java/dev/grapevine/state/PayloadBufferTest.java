@@ -1,5 +1,6 @@
 package dev.grapevine.state;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.crypto.ModelledCrypto;
@@ -8,10 +9,6 @@ import dev.grapevine.proto.SharedBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class PayloadBufferTest {
@@ -102,29 +99,32 @@ class PayloadBufferTest {
     }
 
     /** Against a model: the set of the numbers held. Negative steps pop. */
-    @Property
-    void behavesLikeASetOfNumbers(@ForAll @Size(max = 200) List<@IntRange(min = -10, max = 59) Integer> steps) {
-        PayloadBuffer buffer = buffer(1, 20, 1 << 20);
-        TreeSet<Long> model = new TreeSet<>();
-        List<Long> popped = new ArrayList<>();
-        long next = 1;
-        for (int step : steps) {
-            if (step >= 0) {
-                boolean fits = step >= next && step < next + 20 && model.add((long) step);
-                assertThat(buffer.push(CHAIN.block(step)) == PayloadBuffer.Push.ADDED)
-                        .isEqualTo(fits);
-            } else if (buffer.peek() != null) {
-                popped.add(buffer.next());
-                assertThat(model.remove(next)).isTrue();
-                buffer.pop();
-                next++;
-            } else {
-                assertThat(model).doesNotContain(next);
+    @Test
+    void behavesLikeASetOfNumbers() {
+        forAll(inputs -> {
+            List<Integer> steps = inputs.list(0, 200, () -> inputs.integer(-10, 59));
+            PayloadBuffer buffer = buffer(1, 20, 1 << 20);
+            TreeSet<Long> model = new TreeSet<>();
+            List<Long> popped = new ArrayList<>();
+            long next = 1;
+            for (int step : steps) {
+                if (step >= 0) {
+                    boolean fits = step >= next && step < next + 20 && model.add((long) step);
+                    assertThat(buffer.push(CHAIN.block(step)) == PayloadBuffer.Push.ADDED)
+                            .isEqualTo(fits);
+                } else if (buffer.peek() != null) {
+                    popped.add(buffer.next());
+                    assertThat(model.remove(next)).isTrue();
+                    buffer.pop();
+                    next++;
+                } else {
+                    assertThat(model).doesNotContain(next);
+                }
+                assertThat(buffer.size()).isEqualTo(model.size());
+                assertThat(buffer.next()).isEqualTo(next);
+                assertThat(buffer.end()).isEqualTo(model.isEmpty() ? next : model.last() + 1);
             }
-            assertThat(buffer.size()).isEqualTo(model.size());
-            assertThat(buffer.next()).isEqualTo(next);
-            assertThat(buffer.end()).isEqualTo(model.isEmpty() ? next : model.last() + 1);
-        }
-        assertThat(popped).isSorted().doesNotHaveDuplicates();
+            assertThat(popped).isSorted().doesNotHaveDuplicates();
+        });
     }
 }

@@ -1,5 +1,6 @@
 package dev.grapevine.state;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.crypto.BlockVerification;
@@ -17,8 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /** Ranges are disjoint, cover all that fits, and are reassigned: checked on every step of random histories. */
 class RangeTableTest {
@@ -58,13 +58,16 @@ class RangeTableTest {
         return new CatchUp(context, config, peers, buffer, premature, sources, table, new StreamClaim(), size);
     }
 
-    @Property(tries = 100)
-    void aRangeHasOneSourceAtATime(@ForAll long seed) {
-        RandomGenerator random = new SplittableRandom(seed);
-        for (int step = 0; step < 100; step++) {
-            act(random);
-            assertDisjoint();
-        }
+    @Test
+    void aRangeHasOneSourceAtATime() {
+        forAll(100, inputs -> {
+            long seed = inputs.longValue();
+            RandomGenerator random = new SplittableRandom(seed);
+            for (int step = 0; step < 100; step++) {
+                act(random);
+                assertDisjoint();
+            }
+        });
     }
 
     private void act(RandomGenerator random) {

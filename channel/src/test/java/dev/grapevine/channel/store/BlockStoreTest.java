@@ -1,5 +1,6 @@
 package dev.grapevine.channel.store;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -9,9 +10,8 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.LongStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.hyperledger.fabric.protos.gossip.DataMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
@@ -154,11 +154,14 @@ class BlockStoreTest {
         assertThat(wide.sighting(10, HASH)).isEqualTo(Sighting.SEEN);
     }
 
-    @Property
-    void neverGrowsBeyondItsWindow(@ForAll long[] numbers) {
-        for (long number : numbers) {
-            add(number);
-        }
-        assertThat(store.numbers()).hasSizeLessThanOrEqualTo(11);
+    @Test
+    void neverGrowsBeyondItsWindow() {
+        forAll(inputs -> {
+            List<Long> numbers = inputs.list(inputs::longValue);
+            for (long number : numbers) {
+                add(number);
+            }
+            assertThat(store.numbers()).hasSizeLessThanOrEqualTo(11);
+        });
     }
 }

@@ -1,15 +1,12 @@
 package dev.grapevine.comm.grpc;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class ReadAheadTest {
@@ -63,34 +60,36 @@ class ReadAheadTest {
     }
 
     /** Steps are frames of that size that arrive if one is owed, or, at 0, a request that takes what there is. */
-    @Property
-    void neverStopsNorHoldsMoreThanItMay(
-            @ForAll @Size(max = 200) List<@IntRange(max = 2 * ReadAhead.BYTES) Integer> steps) {
-        owed = new AtomicInteger();
-        ahead = new ReadAhead(owed::incrementAndGet);
-        ahead.allow();
-        ahead.request(1);
-        int wanted = 1;
-        List<Integer> sent = new ArrayList<>();
-        List<Integer> taken = new ArrayList<>();
-        for (int step : steps) {
-            if (step == 0) {
-                ahead.request(1);
-                wanted++;
-            } else if (owed.get() == 1) {
-                arrive(step);
-                sent.add(step);
+    @Test
+    void neverStopsNorHoldsMoreThanItMay() {
+        forAll(inputs -> {
+            List<Integer> steps = inputs.list(0, 200, () -> inputs.integer(0, 2 * ReadAhead.BYTES));
+            owed = new AtomicInteger();
+            ahead = new ReadAhead(owed::incrementAndGet);
+            ahead.allow();
+            ahead.request(1);
+            int wanted = 1;
+            List<Integer> sent = new ArrayList<>();
+            List<Integer> taken = new ArrayList<>();
+            for (int step : steps) {
+                if (step == 0) {
+                    ahead.request(1);
+                    wanted++;
+                } else if (owed.get() == 1) {
+                    arrive(step);
+                    sent.add(step);
+                }
+                for (ByteString frame = ahead.poll(); frame != null; frame = ahead.poll()) {
+                    taken.add(frame.size());
+                    wanted--;
+                }
+                int held = sent.subList(taken.size(), sent.size()).stream()
+                        .mapToInt(Integer::intValue)
+                        .sum();
+                assertThat(owed.get()).isBetween(wanted > 0 ? 1 : 0, 1);
+                assertThat(owed.get() == 0 || held < ReadAhead.BYTES).isTrue();
             }
-            for (ByteString frame = ahead.poll(); frame != null; frame = ahead.poll()) {
-                taken.add(frame.size());
-                wanted--;
-            }
-            int held = sent.subList(taken.size(), sent.size()).stream()
-                    .mapToInt(Integer::intValue)
-                    .sum();
-            assertThat(owed.get()).isBetween(wanted > 0 ? 1 : 0, 1);
-            assertThat(owed.get() == 0 || held < ReadAhead.BYTES).isTrue();
-        }
-        assertThat(taken).isEqualTo(sent.subList(0, taken.size()));
+            assertThat(taken).isEqualTo(sent.subList(0, taken.size()));
+        });
     }
 }

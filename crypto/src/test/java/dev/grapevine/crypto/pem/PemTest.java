@@ -1,26 +1,32 @@
 package dev.grapevine.crypto.pem;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class PemTest {
     private static final String BLOCK = "-----BEGIN A-----\nAAAA\n-----END A-----\n";
 
-    @Property(tries = 200)
-    void readsWhatItWrites(@ForAll byte[] content) {
-        ByteString bytes = ByteString.copyFrom(content);
-        Pem pem = Pem.first(Pem.encode("CERTIFICATE", bytes)).orElseThrow();
-        assertThat(pem).isEqualTo(new Pem("CERTIFICATE", bytes, ByteString.EMPTY));
+    @Test
+    void readsWhatItWrites() {
+        forAll(200, inputs -> {
+            byte[] content = inputs.bytes();
+            ByteString bytes = ByteString.copyFrom(content);
+            Pem pem = Pem.first(Pem.encode("CERTIFICATE", bytes)).orElseThrow();
+            assertThat(pem).isEqualTo(new Pem("CERTIFICATE", bytes, ByteString.EMPTY));
+        });
     }
 
-    @Property(tries = 500)
-    void neverFailsOnForeignText(@ForAll String before, @ForAll String inside) {
-        String text = before + "\n-----BEGIN A-----\n" + inside + "\n-----END A-----";
-        assertThat(Pem.first(ByteString.copyFromUtf8(text))).isNotNull();
+    @Test
+    void neverFailsOnForeignText() {
+        forAll(500, inputs -> {
+            String before = inputs.text();
+            String inside = inputs.text();
+            String text = before + "\n-----BEGIN A-----\n" + inside + "\n-----END A-----";
+            assertThat(Pem.first(ByteString.copyFromUtf8(text))).isNotNull();
+        });
     }
 
     @Test

@@ -1,13 +1,12 @@
 package dev.grapevine.crypto.policy;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Verdict;
 import java.util.List;
 import java.util.Set;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.SignaturePolicy.NOutOf;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
@@ -127,10 +126,13 @@ class SignaturePolicyTest {
         assertThat(reason(envelope(tooWide))).isEqualTo("policy-too-large");
     }
 
-    @Property
-    void answersAnyBytesWithAVerdict(@ForAll byte[] bytes) {
-        Verdict<SignaturePolicy> verdict = SignaturePolicy.parse(ByteString.copyFrom(bytes));
-        assertThat(verdict.isAccepted() || !verdict.rejection().reason().isEmpty())
-                .isTrue();
+    @Test
+    void answersAnyBytesWithAVerdict() {
+        forAll(inputs -> {
+            byte[] bytes = inputs.bytes();
+            Verdict<SignaturePolicy> verdict = SignaturePolicy.parse(ByteString.copyFrom(bytes));
+            assertThat(verdict.isAccepted() || !verdict.rejection().reason().isEmpty())
+                    .isTrue();
+        });
     }
 }

@@ -1,14 +1,11 @@
 package dev.grapevine.crypto.sign;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Hex;
 import java.math.BigInteger;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.BigRange;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,25 +13,34 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EcdsaSignatureTest {
     private static final BigInteger ORDER = BigInteger.valueOf(1_000_003);
 
-    @Property(tries = 300)
-    void readsWhatItWrites(
-            @ForAll @BigRange(min = "1", max = "99999999999999999999999999999999999999999999") BigInteger r,
-            @ForAll @BigRange(min = "1", max = "99999999999999999999999999999999999999999999") BigInteger s) {
-        EcdsaSignature signature = new EcdsaSignature(r, s);
-        assertThat(EcdsaSignature.parse(signature.toDer())).contains(signature);
+    @Test
+    void readsWhatItWrites() {
+        forAll(300, inputs -> {
+            BigInteger largest = BigInteger.TEN.pow(44).subtract(BigInteger.ONE);
+            BigInteger r = inputs.bigInteger(BigInteger.ONE, largest);
+            BigInteger s = inputs.bigInteger(BigInteger.ONE, largest);
+            EcdsaSignature signature = new EcdsaSignature(r, s);
+            assertThat(EcdsaSignature.parse(signature.toDer())).contains(signature);
+        });
     }
 
-    @Property(tries = 1000)
-    void foreignBytesAreASignatureOrNoneButNeverAnError(@ForAll byte[] bytes) {
-        assertThat(EcdsaSignature.parse(ByteString.copyFrom(bytes))).isNotNull();
+    @Test
+    void foreignBytesAreASignatureOrNoneButNeverAnError() {
+        forAll(1000, inputs -> {
+            byte[] bytes = inputs.bytes();
+            assertThat(EcdsaSignature.parse(ByteString.copyFrom(bytes))).isNotNull();
+        });
     }
 
-    @Property(tries = 300)
-    void lowSIsTheLowerOfBothAndIsKept(@ForAll @BigRange(min = "1", max = "1000002") BigInteger s) {
-        EcdsaSignature low = new EcdsaSignature(BigInteger.ONE, s).withLowS(ORDER);
-        assertThat(low.s()).isEqualTo(s.min(ORDER.subtract(s)));
-        assertThat(low.isLowS(ORDER)).isTrue();
-        assertThat(low.withLowS(ORDER)).isEqualTo(low);
+    @Test
+    void lowSIsTheLowerOfBothAndIsKept() {
+        forAll(300, inputs -> {
+            BigInteger s = inputs.bigInteger(BigInteger.ONE, BigInteger.valueOf(1_000_002));
+            EcdsaSignature low = new EcdsaSignature(BigInteger.ONE, s).withLowS(ORDER);
+            assertThat(low.s()).isEqualTo(s.min(ORDER.subtract(s)));
+            assertThat(low.isLowS(ORDER)).isTrue();
+            assertThat(low.withLowS(ORDER)).isEqualTo(low);
+        });
     }
 
     @Test
@@ -64,15 +70,18 @@ class EcdsaSignatureTest {
         assertThat(EcdsaSignature.parse(Hex.parse(even))).isEmpty();
     }
 
-    @Property(tries = 300)
-    void theCanonicalFormIsTheSameWhateverFollowedTheNumbers(
-            @ForAll @IntRange(max = 600) int rBits,
-            @ForAll @IntRange(max = 600) int sBits,
-            @ForAll @IntRange(max = 3) int trailing) {
-        EcdsaSignature signature = new EcdsaSignature(BigInteger.ONE.shiftLeft(rBits), BigInteger.ONE.shiftLeft(sBits));
-        ByteString received = signature.toDer().concat(ByteString.copyFrom(new byte[trailing]));
+    @Test
+    void theCanonicalFormIsTheSameWhateverFollowedTheNumbers() {
+        forAll(300, inputs -> {
+            int rBits = inputs.integer(0, 600);
+            int sBits = inputs.integer(0, 600);
+            int trailing = inputs.integer(0, 3);
+            EcdsaSignature signature =
+                    new EcdsaSignature(BigInteger.ONE.shiftLeft(rBits), BigInteger.ONE.shiftLeft(sBits));
+            ByteString received = signature.toDer().concat(ByteString.copyFrom(new byte[trailing]));
 
-        assertThat(signature.toDer(received)).isEqualTo(signature.toDer());
+            assertThat(signature.toDer(received)).isEqualTo(signature.toDer());
+        });
     }
 
     @Test

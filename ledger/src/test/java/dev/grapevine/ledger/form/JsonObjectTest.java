@@ -1,12 +1,11 @@
 package dev.grapevine.ledger.form;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,8 +70,11 @@ class JsonObjectTest {
                 .isEmpty();
     }
 
-    @Property
-    void answersAnyBytes(@ForAll byte[] bytes) {
-        assertThat(JsonObject.read(ByteString.copyFrom(bytes))).isNotNull();
+    @Test
+    void answersAnyBytes() {
+        forAll(inputs -> {
+            byte[] bytes = inputs.bytes();
+            assertThat(JsonObject.read(ByteString.copyFrom(bytes))).isNotNull();
+        });
     }
 }

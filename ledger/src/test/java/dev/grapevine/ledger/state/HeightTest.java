@@ -1,12 +1,11 @@
 package dev.grapevine.ledger.state;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Hex;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class HeightTest {
@@ -17,20 +16,27 @@ class HeightTest {
         assertThat(Hex.of(new Height(0, 0).toBytes())).isEqualTo("0000");
     }
 
-    @Property
-    void readsWhatItWrites(@ForAll long block, @ForAll long transaction) {
-        Height height = new Height(block, transaction);
+    @Test
+    void readsWhatItWrites() {
+        forAll(inputs -> {
+            long block = inputs.longValue();
+            long transaction = inputs.longValue();
+            Height height = new Height(block, transaction);
 
-        assertThat(Height.parse(height.toBytes())).isEqualTo(height);
+            assertThat(Height.parse(height.toBytes())).isEqualTo(height);
+        });
     }
 
-    @Property
-    void answersAnyBytesWithAVersionOrARefusal(@ForAll byte[] bytes) {
-        try {
-            assertThat(Height.parse(ByteString.copyFrom(bytes))).isNotNull();
-        } catch (IllegalArgumentException refused) {
-            assertThat(refused).hasMessageContaining("version");
-        }
+    @Test
+    void answersAnyBytesWithAVersionOrARefusal() {
+        forAll(inputs -> {
+            byte[] bytes = inputs.bytes();
+            try {
+                assertThat(Height.parse(ByteString.copyFrom(bytes))).isNotNull();
+            } catch (IllegalArgumentException refused) {
+                assertThat(refused).hasMessageContaining("version");
+            }
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.grapevine.node.config;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
@@ -11,8 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,18 +19,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsTest {
-    @Property
-    void neverThrowsOnAnyText(@ForAll String text) {
-        Settings settings = with(text);
-        settings.duration("key", Duration.ZERO);
-        settings.size("key", 1);
-        settings.number("key", 1, 0);
-        settings.flag("key", true);
-        assertThat(settings.list("key")).noneMatch(String::isEmpty);
+    @Test
+    void neverThrowsOnAnyText() {
+        forAll(inputs -> {
+            String text = inputs.text();
+            Settings settings = with(text);
+            settings.duration("key", Duration.ZERO);
+            settings.size("key", 1);
+            settings.number("key", 1, 0);
+            settings.flag("key", true);
+            assertThat(settings.list("key")).noneMatch(String::isEmpty);
+        });
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a b", "a,b", "[a, b]", "[ \"a\" 'b' ]", " a ,  b "})
+    @ValueSource(strings = {"a b", "a,b", "[a, b]", "[ \"a\" 'b' ]", " a ,  b ", "[a, '', b]"})
     void readsListsHoweverTheyAreWritten(String text) {
         assertThat(with(text).list("key")).containsExactly("a", "b");
     }

@@ -1,5 +1,6 @@
 package dev.grapevine.node.storage;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -8,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,15 +60,18 @@ class FileMembershipSnapshotTest {
         assertThat(snapshot.load()).isEmpty();
     }
 
-    @Property(tries = 50)
-    void neverFailsOnWhateverTheFileHolds(@ForAll byte[] content) throws Exception {
-        Path garbage = Files.createTempFile("peers", null);
-        try {
-            Files.write(garbage, content);
+    @Test
+    void neverFailsOnWhateverTheFileHolds() {
+        forAll(50, inputs -> {
+            byte[] content = inputs.bytes();
+            Path garbage = Files.createTempFile("peers", null);
+            try {
+                Files.write(garbage, content);
 
-            assertThat(new FileMembershipSnapshot(garbage).load()).isNotNull();
-        } finally {
-            Files.delete(garbage);
-        }
+                assertThat(new FileMembershipSnapshot(garbage).load()).isNotNull();
+            } finally {
+                Files.delete(garbage);
+            }
+        });
     }
 }

@@ -1,12 +1,11 @@
 package dev.grapevine.peer.orderer;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.MalformedMessageException;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.Status;
@@ -39,12 +38,15 @@ class DeliverFrameTest {
                 .isInstanceOf(MalformedMessageException.class);
     }
 
-    @Property
-    void anyBytesAreAFrameOrMalformed(@ForAll byte[] bytes) {
-        try {
-            assertThat(DeliverFrame.parse(ByteString.copyFrom(bytes))).isNotNull();
-        } catch (MalformedMessageException e) {
-            assertThat(e).hasMessageContaining("DeliverResponse");
-        }
+    @Test
+    void anyBytesAreAFrameOrMalformed() {
+        forAll(inputs -> {
+            byte[] bytes = inputs.bytes();
+            try {
+                assertThat(DeliverFrame.parse(ByteString.copyFrom(bytes))).isNotNull();
+            } catch (MalformedMessageException e) {
+                assertThat(e).hasMessageContaining("DeliverResponse");
+            }
+        });
     }
 }

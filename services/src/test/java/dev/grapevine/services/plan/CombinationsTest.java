@@ -1,5 +1,6 @@
 package dev.grapevine.services.plan;
 
+import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,10 +20,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.SignaturePolicy.NOutOf;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
@@ -191,30 +188,32 @@ class CombinationsTest {
         return outOf(1 + random.nextInt(rules.size()), rules);
     }
 
-    @Property(tries = 300)
-    void theCombinationsAreExactlyTheSmallestThatSatisfyAllPolicies(
-            @ForAll @IntRange(min = 1, max = 7) int principals,
-            @ForAll @IntRange(min = 1, max = 3) int policies,
-            @ForAll long seed) {
-        Random random = new Random(seed);
-        SignaturePolicy[] all = Stream.generate(() -> policy(randomRule(LETTERS.substring(0, principals), random)))
-                .limit(policies)
-                .toArray(SignaturePolicy[]::new);
-        List<Peer> peers = IntStream.range(0, principals)
-                .mapToObj(i -> new Peer(LETTERS.substring(i, i + 1)))
-                .toList();
-        IntPredicate holds = subset -> Stream.of(all)
-                .allMatch(policy -> policy.evaluate(some(peers, subset)).isEmpty());
+    @Test
+    void theCombinationsAreExactlyTheSmallestThatSatisfyAllPolicies() {
+        forAll(300, inputs -> {
+            int principals = inputs.integer(1, 7);
+            int policies = inputs.integer(1, 3);
+            long seed = inputs.longValue();
+            Random random = new Random(seed);
+            SignaturePolicy[] all = Stream.generate(() -> policy(randomRule(LETTERS.substring(0, principals), random)))
+                    .limit(policies)
+                    .toArray(SignaturePolicy[]::new);
+            List<Peer> peers = IntStream.range(0, principals)
+                    .mapToObj(i -> new Peer(LETTERS.substring(i, i + 1)))
+                    .toList();
+            IntPredicate holds = subset -> Stream.of(all)
+                    .allMatch(policy -> policy.evaluate(some(peers, subset)).isEmpty());
 
-        assertThat(layouts(peers, all))
-                .isEqualTo(IntStream.range(1, 1 << principals)
-                        .filter(holds)
-                        .filter(subset -> IntStream.range(0, principals)
-                                .filter(peer -> (subset & 1 << peer) != 0)
-                                .noneMatch(peer -> holds.test(subset & ~(1 << peer))))
-                        .mapToObj(subset ->
-                                some(peers, subset).stream().map(Peer::name).collect(Collectors.joining(" ")))
-                        .collect(Collectors.toCollection(TreeSet::new)));
+            assertThat(layouts(peers, all))
+                    .isEqualTo(IntStream.range(1, 1 << principals)
+                            .filter(holds)
+                            .filter(subset -> IntStream.range(0, principals)
+                                    .filter(peer -> (subset & 1 << peer) != 0)
+                                    .noneMatch(peer -> holds.test(subset & ~(1 << peer))))
+                            .mapToObj(subset ->
+                                    some(peers, subset).stream().map(Peer::name).collect(Collectors.joining(" ")))
+                            .collect(Collectors.toCollection(TreeSet::new)));
+        });
     }
 
     private static List<Peer> some(List<Peer> peers, int subset) {
@@ -225,28 +224,31 @@ class CombinationsTest {
     }
 
     /** Peers of three organisations, and policies in which these come again and again. */
-    @Property(tries = 300)
-    void whomeverAClientTakesSatisfiesAllPolicies(
-            @ForAll @Size(max = 9) List<@IntRange(max = 2) Integer> organisations, @ForAll long seed) {
-        List<Peer> peers = organisations.stream()
-                .map(organisation -> new Peer(LETTERS.substring(organisation, organisation + 1)))
-                .toList();
-        Random random = new Random(seed);
-        List<SignaturePolicy> policies = Stream.generate(() -> policy(repeating(random, 2)))
-                .limit(1 + random.nextInt(3))
-                .toList();
-        Groups groups = new Groups(peers, new SearchBudget());
+    @Test
+    void whomeverAClientTakesSatisfiesAllPolicies() {
+        forAll(300, inputs -> {
+            List<Integer> organisations = inputs.list(0, 9, () -> inputs.integer(0, 2));
+            long seed = inputs.longValue();
+            List<Peer> peers = organisations.stream()
+                    .map(organisation -> new Peer(LETTERS.substring(organisation, organisation + 1)))
+                    .toList();
+            Random random = new Random(seed);
+            List<SignaturePolicy> policies = Stream.generate(() -> policy(repeating(random, 2)))
+                    .limit(1 + random.nextInt(3))
+                    .toList();
+            Groups groups = new Groups(peers, new SearchBudget());
 
-        List<Layout> layouts = new Combinations(groups, new SearchBudget()).of(policies);
+            List<Layout> layouts = new Combinations(groups, new SearchBudget()).of(policies);
 
-        for (Layout layout : layouts) {
-            List<Peer> taken = take(layout, groups, peers, random);
-            assertThat(policies)
-                    .allSatisfy(policy -> assertThat(policy.evaluate(taken)).isEmpty());
-            assertThat(layouts)
-                    .filteredOn(other -> layout.implies(other, groups))
-                    .containsExactly(layout);
-        }
+            for (Layout layout : layouts) {
+                List<Peer> taken = take(layout, groups, peers, random);
+                assertThat(policies)
+                        .allSatisfy(policy -> assertThat(policy.evaluate(taken)).isEmpty());
+                assertThat(layouts)
+                        .filteredOn(other -> layout.implies(other, groups))
+                        .containsExactly(layout);
+            }
+        });
     }
 
     private static org.hyperledger.fabric.protos.common.SignaturePolicy repeating(Random random, int depth) {
@@ -272,19 +274,22 @@ class CombinationsTest {
         return taken;
     }
 
-    @Property(tries = 100)
-    void theOrderOfPeersMakesNoDifference(
-            @ForAll @Size(max = 9) List<@IntRange(max = 2) Integer> organisations, @ForAll long seed) {
-        Map<Integer, Integer> numbers = new TreeMap<>();
-        List<Peer> peers = new ArrayList<>(organisations.stream()
-                .map(organisation ->
-                        new Peer(LETTERS.charAt(organisation) + "" + numbers.merge(organisation, 1, Integer::sum)))
-                .toList());
-        SignaturePolicy policy = policy(repeating(new Random(seed), 3));
-        Set<String> before = layouts(peers, policy);
+    @Test
+    void theOrderOfPeersMakesNoDifference() {
+        forAll(100, inputs -> {
+            List<Integer> organisations = inputs.list(0, 9, () -> inputs.integer(0, 2));
+            long seed = inputs.longValue();
+            Map<Integer, Integer> numbers = new TreeMap<>();
+            List<Peer> peers = new ArrayList<>(organisations.stream()
+                    .map(organisation ->
+                            new Peer(LETTERS.charAt(organisation) + "" + numbers.merge(organisation, 1, Integer::sum)))
+                    .toList());
+            SignaturePolicy policy = policy(repeating(new Random(seed), 3));
+            Set<String> before = layouts(peers, policy);
 
-        Collections.shuffle(peers, new Random(seed));
+            Collections.shuffle(peers, new Random(seed));
 
-        assertThat(layouts(peers, policy)).isEqualTo(before);
+            assertThat(layouts(peers, policy)).isEqualTo(before);
+        });
     }
 }
