@@ -27,8 +27,17 @@ class MembershipTest {
     void isKnownByItsExternalEndpointAbroadAndByItsInternalOneAtHome() {
         try (FabricNetwork network = FabricNetwork.start("membership-endpoints")) {
             String external = "127.0.0.1:17171";
+            // Org2 passes alive messages on without the internal endpoint, and its copy could reach Org1 first.
+            network.peer0OfOrg2().stop();
             GrapevineNode node = network.joinGrapevine(Map.of("CORE_PEER_GOSSIP_EXTERNALENDPOINT", external));
-            Figures.note("known to all Go peers after joining", FabricNetwork.awaitMembers(BACK, 3, network.goPeers()));
+            Await.until(
+                    BACK,
+                    "peer1 counts the node",
+                    () -> network.peer1().log().lines().stream().anyMatch(line -> isWentOnline(line, external)));
+            network.peer0OfOrg2().start();
+            Figures.note(
+                    "known to all Go peers after Org2 has started",
+                    FabricNetwork.awaitMembers(BACK, 3, network.goPeers()));
             FabricNetwork.awaitMembers(BACK, 3, List.of(node));
 
             assertThat(network.goPeers())
@@ -42,10 +51,14 @@ class MembershipTest {
     /** The line that a Go peer logged when it first counted this endpoint to the channel: each peer by its external and internal one. */
     private static String wentOnline(LabPeer observer, String endpoint) {
         String line = observer.log().lines().stream()
-                .filter(each -> each.contains("went online") && each.contains(endpoint))
+                .filter(each -> isWentOnline(each, endpoint))
                 .findFirst()
                 .orElseThrow();
         return line.substring(line.indexOf("went online"), line.indexOf("current view"));
+    }
+
+    private static boolean isWentOnline(String line, String endpoint) {
+        return line.contains("went online") && line.contains(endpoint);
     }
 
     @Test
