@@ -48,7 +48,7 @@ final class ForegroundPeer {
             PeerService service = new PeerService(configuration, resources, meters, logging, probes);
             // A peer without channels would otherwise report that it is healthy, and fail at its first join.
             library.join();
-            WarmUp warmUp = new WarmUp(service::work);
+            WarmUp warmUp = new WarmUp(service::work, HeapTrimmer::shrink);
             Termination.Start start = () -> {
                 start(service, configuration.node());
                 if (configuration.warmsUp()) {

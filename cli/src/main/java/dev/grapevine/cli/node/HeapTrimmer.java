@@ -61,7 +61,7 @@ final class HeapTrimmer {
     }
 
     /** Collections under load keep their usual free space, and only this one leaves the minimum. */
-    private static void shrink() {
+    static synchronized void shrink() {
         // The burst has filled the memtables too, and nothing else would empty them in an idle peer.
         RocksTables.flushAll();
         HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);

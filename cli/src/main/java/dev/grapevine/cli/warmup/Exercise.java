@@ -201,6 +201,7 @@ public final class Exercise {
             List<Future<ProposalResponse>> answers = new ArrayList<>();
             while (answers.size() < PROPOSALS_AT_ONCE) {
                 answers.add(EndorserGrpc.newFutureStub(client.channel())
+                        .withExecutor(Runnable::run)
                         .processProposal(gateway.propose(call).signed()));
             }
             for (Future<ProposalResponse> answer : answers) {

@@ -38,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -51,6 +52,7 @@ final class ScratchNetwork {
     static final String HOST = "127.0.0.1";
     static final ChannelId CHANNEL = new ChannelId("warm-up");
     static final long PATIENCE_SECONDS = 30;
+    private static final long LINGER_SECONDS = 5;
 
     private final Path directory;
     private final Closer closer;
@@ -82,7 +84,10 @@ final class ScratchNetwork {
         tlsAuthority = own.material().tlsAuthority().own();
         pace.awaitTurn();
         resources = NodeResources.create(1, 2);
-        closer.register(resources::close);
+        // A peer cuts its chaincode off a second after it stops, and gRPC logs an error if the network's threads are
+        // gone by then.
+        closer.register(() -> CompletableFuture.delayedExecutor(LINGER_SECONDS, TimeUnit.SECONDS, resources.control())
+                .execute(resources::close));
         serverAddress = HOST + ":" + startServer().getPort();
         genesis = GenesisBlock.of(ChannelProfile.of(
                 CHANNEL,

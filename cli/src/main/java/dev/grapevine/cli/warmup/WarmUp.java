@@ -36,6 +36,7 @@ public final class WarmUp implements AutoCloseable {
     private static final long STOP_SECONDS = 3;
 
     private final LongSupplier work;
+    private final Runnable trim;
     private final Thread thread = new Thread(this::run, "grapevine-warm-up");
     private volatile boolean closed;
 
@@ -43,8 +44,10 @@ public final class WarmUp implements AutoCloseable {
      * Creates a warm-up that does nothing before {@link #start}.
      *
      * @param work returns a number that changes whenever the real peer has served a client or committed a block
+     * @param trim returns unused heap to the system. It runs after a complete warm-up, when the peer has just been idle
      */
-    public WarmUp(LongSupplier work) {
+    public WarmUp(LongSupplier work, Runnable trim) {
+        this.trim = trim;
         this.work = work;
         thread.setDaemon(true);
     }
@@ -97,10 +100,11 @@ public final class WarmUp implements AutoCloseable {
     }
 
     /** Returns why the exercise has ended. */
-    private static String runMuted(Exercise exercise) {
+    private String runMuted(Exercise exercise) {
         Muting.begin();
         try {
             exercise.run(Path.of(System.getProperty("java.io.tmpdir")), ROUNDS_OF_BLOCKS, ROUNDS);
+            trim.run();
             return "it is complete";
         } catch (CancellationException e) {
             return String.valueOf(e.getMessage());
