@@ -49,6 +49,14 @@ public interface Comm {
     /** Dials and pings without a handshake. */
     void probe(RemotePeer peer, Consumer<Verdict<Boolean>> done);
 
+    /**
+     * Probes like {@link #probe}, but spares a peer whose link {@linkplain #isBroken is broken} the handshake that would prove its address. The
+     * answer may therefore come from another peer.
+     */
+    default void ping(RemotePeer peer, Consumer<Verdict<Boolean>> done) {
+        probe(peer, done);
+    }
+
     /** Dials, shakes hands as a probe and hangs up; gives the identity found there (the deep probe). */
     void handshake(RemotePeer peer, Consumer<Verdict<ConnectionInfo>> done);
 

@@ -159,9 +159,18 @@ public final class GossipComm implements Comm {
 
     @Override
     public void probe(RemotePeer peer, Consumer<Verdict<Boolean>> done) {
+        probe(peer, false, done);
+    }
+
+    @Override
+    public void ping(RemotePeer peer, Consumer<Verdict<Boolean>> done) {
+        probe(peer, Optional.ofNullable(peer.pkiId()).filter(links::isBroken).isPresent(), done);
+    }
+
+    private void probe(RemotePeer peer, boolean pingOnly, Consumer<Verdict<Boolean>> done) {
         if (!addresses.mayTry(peer)) {
             scheduler.execute(() -> done.accept(notFound(peer)));
-        } else if (addresses.isCertain(peer)) {
+        } else if (pingOnly || addresses.isCertain(peer)) {
             dialer.ping(peer, answered -> {
                 if (answered.isAccepted()) {
                     dials.reachable(peer.endpoint());

@@ -60,7 +60,7 @@ final class LivenessAdapter implements LivenessPorts {
         table.find(peer)
                 .ifPresentOrElse(
                         known -> ports.comm()
-                                .probe(known.member().remotePeer(), verdict -> answered.accept(verdict.isAccepted())),
+                                .ping(known.member().remotePeer(), verdict -> answered.accept(verdict.isAccepted())),
                         () -> answered.accept(false));
     }
 

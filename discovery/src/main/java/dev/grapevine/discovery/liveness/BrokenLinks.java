@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 
 /**
  * Finds out whether a peer whose link broke is still there. A killed process breaks its links, but if its address has gone with it, nothing
- * refuses the next dial. So the peer is dialled at once, and then probed through helpers too, for a few probe intervals in all. It is dead if nobody reaches it
- * in that time and the helpers say so, which shows that the fault is not this node's own.
+ * refuses the next dial. So the peer is pinged at once and in each of a few rounds, and in the last round it is also dialled and probed through
+ * helpers. It is dead if nobody reaches it and the helpers say so, which shows that the fault is not this node's own. Pings come first because
+ * a slow peer whose links all break would be overloaded by everybody's handshakes.
  *
  * <p>Only a link of this node begins an inquiry, so no message of another member can. An answer of the peer to anybody ends it.
  */
@@ -75,10 +76,7 @@ final class BrokenLinks {
             byTarget.put(peer, inquiry);
             byNumber.put(inquiry.number, inquiry);
             awaitRoundEnd(inquiry);
-            // Most breaks are over after one dial. Both sides see the break, so only one of them makes that dial.
-            if (ring.self().compareTo(peer) > 0) {
-                messenger.probe(peer, inquiry.number);
-            }
+            ping(inquiry);
         }
     }
 
@@ -124,12 +122,19 @@ final class BrokenLinks {
             return;
         }
         awaitRoundEnd(inquiry);
-        probe(inquiry);
-        // A ping needs no gossip handshake, so an overloaded peer answers it sooner. It also ignores the dial's
-        // backoff.
+        if (inquiry.roundsLeft == 1) {
+            probe(inquiry);
+        }
+        ping(inquiry);
+    }
+
+    /** A ping that fails is followed by a dial, which finds out whether the port is closed. */
+    private void ping(Inquiry inquiry) {
         messenger.ping(inquiry.target, answered -> {
-            if (answered && isOpen(inquiry)) {
+            if (isOpen(inquiry) && answered) {
                 end(inquiry.target);
+            } else if (isOpen(inquiry)) {
+                messenger.probe(inquiry.target, inquiry.number);
             }
         });
     }

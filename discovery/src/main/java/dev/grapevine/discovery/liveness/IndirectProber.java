@@ -6,7 +6,7 @@ import dev.grapevine.proto.time.Scheduler;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Probes a peer on behalf of another one: over the link if there is one or it is being restored, else by the gRPC Ping. */
+/** Probes a peer on behalf of another one: over the link if there is one or it has just broken, else by the gRPC Ping. */
 final class IndirectProber {
     /** Requests in work at a time at most. */
     private static final int MAX_PENDING = 500;
@@ -24,7 +24,7 @@ final class IndirectProber {
         this.messenger = messenger;
     }
 
-    /** @param redialling whether this node is dialling the target anyway, so that a ping would only add to its load */
+    /** @param redialling whether this node is looking for the target itself, so that one more ping would prove nothing */
     void probe(PkiId target, PkiId asker, long theirNumber, boolean redialling) {
         if (pending.size() >= MAX_PENDING) {
             return;

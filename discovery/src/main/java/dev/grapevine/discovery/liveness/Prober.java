@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Probes the peers of the ring in {@linkplain ProbeTurns turn}, at most one each interval: straight, after the probe time-out
@@ -32,11 +31,10 @@ final class Prober {
     private final ProbeRing ring;
     private final Awareness awareness;
     private final Messenger messenger;
-    private final Predicate<PkiId> inquiring;
     private final Consumer<PkiId> failed;
     private final Map<Long, ProbeRound> rounds = new LinkedHashMap<>();
     private final ProbeTurns turns;
-    /** The peers that have spoken over a link. */
+    /** The peers that have spoken over a link that has not broken since. */
     private final Set<PkiId> met = new HashSet<>();
 
     private final Meters.Counter answered;
@@ -44,7 +42,6 @@ final class Prober {
     private final Meters.Gauge doubt;
     private final Alarm alarm;
 
-    /** @param inquiring whether {@link BrokenLinks} is looking for a peer already */
     Prober(
             LivenessConfig config,
             Scheduler scheduler,
@@ -52,14 +49,12 @@ final class Prober {
             ProbeRing ring,
             Awareness awareness,
             Messenger messenger,
-            Predicate<PkiId> inquiring,
             Consumer<PkiId> failed) {
         this.config = config;
         this.scheduler = scheduler;
         this.ring = ring;
         this.awareness = awareness;
         this.messenger = messenger;
-        this.inquiring = inquiring;
         this.failed = failed;
         this.alarm = new Alarm(scheduler);
         this.turns = new ProbeTurns(config.probeInterval());
@@ -90,6 +85,11 @@ final class Prober {
         met.add(peer);
     }
 
+    /** A peer's link has broken. {@link BrokenLinks} looks for that peer, and its next handshake may be as slow as a first one. */
+    void linkBroke(PkiId peer) {
+        met.remove(peer);
+    }
+
     void left(PkiId peer) {
         turns.left(peer);
         met.remove(peer);
@@ -118,7 +118,7 @@ final class Prober {
             return;
         }
         long number = scheduler.random().nextLong();
-        if (messenger.isLinked(target) || (met.contains(target) && !inquiring.test(target))) {
+        if (messenger.isLinked(target) || met.contains(target)) {
             ProbeRound round = new ProbeRound(target, new Alarm(scheduler));
             Duration rest = awareness.stretch(config.probeInterval()).minus(config.probeTimeout());
             round.alarm().set(config.probeTimeout(), () -> {

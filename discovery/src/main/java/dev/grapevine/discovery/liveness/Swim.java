@@ -75,8 +75,7 @@ public final class Swim {
         this.messenger = new Messenger(ports, rumours, suspicions);
         Awareness awareness = new Awareness(config.awarenessMaximum());
         this.brokenLinks = new BrokenLinks(config, scheduler, ring, awareness, messenger, this::doubt, this::vanished);
-        this.prober = new Prober(
-                config, scheduler, meters, ring, awareness, messenger, brokenLinks::isInquiring, this::doubt);
+        this.prober = new Prober(config, scheduler, meters, ring, awareness, messenger, this::doubt);
         this.helper = new IndirectProber(config, scheduler, messenger);
         this.intake = new RumourIntake(self, ports, listener, ring, suspicions, this::hear);
         this.statements = new Statements(self, ports);
@@ -169,6 +168,7 @@ public final class Swim {
     /** The link to a peer has broken without a leave message. */
     public void linkBroke(PkiId peer) {
         if (running) {
+            prober.linkBroke(peer);
             brokenLinks.broke(peer);
         }
     }

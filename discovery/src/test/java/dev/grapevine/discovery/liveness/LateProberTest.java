@@ -32,8 +32,7 @@ class LateProberTest {
                 ports,
                 new RumourMill(config, scheduler, Meters.NONE, ring, ports),
                 new Suspicions(config, scheduler, ring, Runnable::run, (peer, byUs) -> {}));
-        Prober prober =
-                new Prober(config, scheduler, Meters.NONE, ring, awareness, messenger, any -> false, blamed::add);
+        Prober prober = new Prober(config, scheduler, Meters.NONE, ring, awareness, messenger, blamed::add);
         scheduler.execute(() -> prober.probe(peer(2)));
     }
 
