@@ -136,10 +136,6 @@ class MemoryNetworkTest {
 
         pair.world.runFor(Duration.ofMillis(500));
 
-        assertThat(events)
-                .endsWith(
-                        "caller heard: aborted by the peer: the peer has stopped at 70",
-                        "refused at 75",
-                        "refused at 81");
+        assertThat(events).endsWith("caller heard: the peer has stopped at 70", "refused at 75", "refused at 81");
     }
 }
