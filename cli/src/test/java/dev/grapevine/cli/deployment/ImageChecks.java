@@ -33,7 +33,10 @@ final class ImageChecks {
                         "io.grpc.netty.shaded.io.netty.handler.ssl.OpenSslServerContext",
                         "com.amazon.corretto.crypto.provider.EvpSignature"))
                 .allMatch(type -> log.contains(type + " source: shared objects file"));
-        assertThat(log.lines()).noneMatch(line -> line.contains(" WARN "));
+        assertThat(log.lines().filter(line -> line.contains(" WARN "))).isEmpty();
+        assertThat(log.lines().filter(line -> line.contains("symmetric.AES$Mappings")))
+                .as("a part of the full provider of Bouncy Castle")
+                .isEmpty();
     }
 
     static void assertHasOnlyItsOwnNativeLibraries(Container.Image image) throws IOException {
