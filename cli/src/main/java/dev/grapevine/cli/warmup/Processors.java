@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.List;
 
 /** What Linux reports about the processors that this process may use. */
 final class Processors {
@@ -72,18 +71,8 @@ final class Processors {
     /** Returns the lowest CPU quota of this process's control group and its visible parents, in cores. Without a quota, it is infinite. */
     double quota() throws IOException {
         double cores = Double.POSITIVE_INFINITY;
-        for (String line : Files.readAllLines(root.resolve("proc/self/cgroup"))) {
-            String[] fields = line.split(":", 3);
-            boolean unified = fields[1].isEmpty();
-            if (unified || List.of(fields[1].split(",", -1)).contains("cpu")) {
-                Path top = root.resolve(unified ? "sys/fs/cgroup" : "sys/fs/cgroup/cpu");
-                // A container may have its own group mounted at the top, although the line has the host's path.
-                for (Path group = Path.of(top + fields[2]);
-                        group != null && group.startsWith(top);
-                        group = group.getParent()) {
-                    cores = Math.min(cores, quotaOf(group));
-                }
-            }
+        for (Path group : ControlGroups.of(root, "cpu")) {
+            cores = Math.min(cores, quotaOf(group));
         }
         return cores;
     }

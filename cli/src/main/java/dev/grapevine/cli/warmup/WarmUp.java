@@ -81,7 +81,7 @@ public final class WarmUp implements AutoCloseable {
         }
     }
 
-    private static Optional<String> obstacle(double quota) {
+    private static Optional<String> obstacle(double quota) throws IOException {
         if (quota < 1) {
             return Optional.of("the CPU quota is below one core");
         }
@@ -91,6 +91,12 @@ public final class WarmUp implements AutoCloseable {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 && system.getOpenFileDescriptorCount() * SPARE_FILES > system.getMaxFileDescriptorCount()) {
             return Optional.of("file descriptors are scarce");
+        }
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        Optional<String> shortage =
+                Headroom.shortage(Path.of("/"), temporary.toFile().getUsableSpace());
+        if (shortage.isPresent()) {
+            return shortage;
         }
         // Whoever switches that compiler off prefers little memory to speed.
         String level = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
