@@ -130,9 +130,13 @@ final class OutboundQueue {
             this.maxBytes = maxBytes;
         }
 
+        private static int heldSize(Outgoing outgoing) {
+            return outgoing.message().size() + outgoing.message().compressedSize();
+        }
+
         /** Queues a message; false if there is no room. An empty queue takes one message of any size. */
         boolean offer(Outgoing outgoing) {
-            int size = outgoing.message().size();
+            int size = heldSize(outgoing);
             int room = outgoing.patient() ? 2 * maxMessages : maxMessages;
             if (!waiting.isEmpty() && (waiting.size() >= room || bytes + size > maxBytes)) {
                 return false;
@@ -146,7 +150,7 @@ final class OutboundQueue {
         Outgoing poll() {
             Outgoing next = waiting.poll();
             if (next != null) {
-                bytes -= next.message().size();
+                bytes -= heldSize(next);
             }
             return next;
         }

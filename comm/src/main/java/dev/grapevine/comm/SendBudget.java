@@ -7,6 +7,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** The bytes that wait in the bulk lanes of all links. A block that waits for several peers is in memory once, and counts once. */
@@ -16,7 +17,16 @@ final class SendBudget {
 
     private final SharedBytes bytes;
     /** How often a payload waits; with another route it is the same. */
-    private final IdentityHashMap<ByteString, Integer> payloads = new IdentityHashMap<>();
+    private final IdentityHashMap<ByteString, Charge> payloads = new IdentityHashMap<>();
+
+    private static final class Charge {
+        final int bytes;
+        int times;
+
+        Charge(int bytes) {
+            this.bytes = bytes;
+        }
+    }
 
     private final MemoryBudget memory;
     private final Set<Runnable> waitingLinks = new LinkedHashSet<>();
@@ -35,18 +45,23 @@ final class SendBudget {
      * @param held bytes that wait there already
      */
     boolean hasRoom(SignedGossipMessage message, long held) {
-        return payloads.containsKey(payload(message)) || held + message.size() <= bytes.limit(held);
+        return payloads.containsKey(payload(message))
+                || held + message.size() + message.compressedSize() <= bytes.limit(held);
     }
 
     void add(SignedGossipMessage message) {
-        if (payloads.merge(payload(message), 1, Integer::sum) == 1) {
-            bytes.take(payload(message).size());
+        Charge charge = payloads.computeIfAbsent(
+                payload(message), plain -> new Charge(plain.size() + message.compressedSize()));
+        if (charge.times++ == 0) {
+            bytes.take(charge.bytes);
         }
     }
 
     void remove(SignedGossipMessage message) {
-        if (payloads.computeIfPresent(payload(message), (same, times) -> times > 1 ? times - 1 : null) == null) {
-            bytes.release(payload(message).size());
+        Charge charge = Objects.requireNonNull(payloads.get(payload(message)));
+        if (--charge.times == 0) {
+            payloads.remove(payload(message));
+            bytes.release(charge.bytes);
         }
     }
 

@@ -23,6 +23,39 @@ class OutboundQueueTest {
         return queue;
     }
 
+    /** Returns a block of 100,000 bytes that has a compressed form of this size. */
+    private static Outgoing block(int compressedSize) {
+        return Outgoing.of(SignedGossipMessage.unsigned(GossipMessage.newBuilder()
+                        .setDataMsg(DataMessage.newBuilder()
+                                .setPayload(Payload.newBuilder().setData(ByteString.copyFrom(new byte[100_000]))))
+                        .build())
+                .withCompressed(ByteString.copyFrom(new byte[compressedSize])));
+    }
+
+    /** Offers ten blocks to a new queue, empties it, and returns how many it had taken. */
+    private int capacity(int compressedSize) {
+        OutboundQueue queue = queueWith(block(compressedSize));
+        for (int offered = 1; offered < 10; offered++) {
+            queue.add(block(compressedSize));
+        }
+        int taken = 0;
+        while (queue.poll() != null) {
+            taken++;
+        }
+        return taken;
+    }
+
+    @Test
+    void bothFormsOfABlockCountWhileItWaits() {
+        assertThat(capacity(80_000)).isEqualTo(2);
+        assertThat(capacity(0)).isEqualTo(5);
+
+        queueWith(block(80_000));
+        assertThat(capacity(0)).isEqualTo(4);
+        queueWith(block(80_000));
+        assertThat(capacity(0)).isEqualTo(3);
+    }
+
     @Test
     void linksTakeTurnsWithALargeBlockWhileControlMessagesPass() {
         Outgoing block = Outgoing.of(SignedGossipMessage.unsigned(GossipMessage.newBuilder()
