@@ -26,6 +26,12 @@ public final class CompressedBytes {
 
     private static final int HEADER = 1 + Integer.BYTES;
 
+    /** LZ4's block format requires this many literals at the end. */
+    private static final int LAST_LITERALS = 5;
+
+    /** The greatest length that half of a token can express. Further bytes add to it. */
+    private static final int LONG_LENGTH = 15;
+
     private CompressedBytes() {}
 
     /** The native library is loaded on first use. Where that fails, the library's Java code is used. */
@@ -108,6 +114,34 @@ public final class CompressedBytes {
         return bytes.isEmpty() || bytes.byteAt(0) != 0
                 ? bytes
                 : UnsafeByteOperations.unsafeWrap(expand(bytes.toByteArray()));
+    }
+
+    /**
+     * Whether compressed bytes that have expanded end as LZ4's format requires. The native library sometimes accepts fewer literals there, whereas
+     * the Java code never does.
+     */
+    static boolean endsProperly(ByteString compressed) {
+        ByteBuffer bytes = compressed.substring(HEADER).asReadOnlyByteBuffer();
+        while (true) {
+            int token = Byte.toUnsignedInt(bytes.get());
+            int literals = readLength(bytes, token >>> 4);
+            if (literals >= bytes.remaining()) {
+                return literals >= LAST_LITERALS;
+            }
+            // The offset and the length of a match follow the literals.
+            bytes.position(bytes.position() + literals + Short.BYTES);
+            readLength(bytes, token & LONG_LENGTH);
+        }
+    }
+
+    private static int readLength(ByteBuffer bytes, int inToken) {
+        int length = inToken;
+        for (boolean continues = inToken == LONG_LENGTH; continues; ) {
+            int part = Byte.toUnsignedInt(bytes.get());
+            length += part;
+            continues = part == 0xff;
+        }
+        return length;
     }
 
     private static String mismatch(byte[] message) {

@@ -114,6 +114,10 @@ public final class CompressedFrame {
         } catch (InvalidProtocolBufferException e) {
             throw new MalformedMessageException("the envelope's payload does not expand", e);
         }
+        // A relay forwards these bytes, and a peer without the native library would blame the relay for them.
+        if (!CompressedBytes.endsProperly(envelope.getPayload())) {
+            throw new MalformedMessageException("the compressed payload ends with too few literals");
+        }
         if (!hasOnlyBlocks(message.message())) {
             throw new MalformedMessageException("only blocks without private data may be compressed, not " + message);
         }
