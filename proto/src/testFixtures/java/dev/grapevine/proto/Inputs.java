@@ -125,7 +125,9 @@ public final class Inputs {
             BigInteger smallest = BigInteger.ZERO.max(min).min(max);
             int bits = random.nextInt(max.subtract(min).bitLength() + 1);
             BigInteger reach = BigInteger.ONE.shiftLeft(bits);
-            return uniform(min.max(smallest.subtract(reach)), max.min(smallest.add(reach)));
+            BigInteger nearMin = min.max(smallest.subtract(reach));
+            BigInteger nearMax = max.min(smallest.add(reach));
+            return uniform(nearMin, nearMax);
         });
     }
 

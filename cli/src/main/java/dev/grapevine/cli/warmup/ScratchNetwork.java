@@ -1,6 +1,7 @@
 package dev.grapevine.cli.warmup;
 
 import com.google.common.io.Closer;
+import com.google.common.net.InetAddresses;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.Connection;
@@ -30,7 +31,6 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -104,7 +104,7 @@ final class ScratchNetwork {
     }
 
     private Server startServer() throws IOException {
-        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0))
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddresses.forString(HOST), 0))
                 .bossEventLoopGroup(resources.network().group())
                 .workerEventLoopGroup(resources.network().group())
                 .channelType(resources.network().server())
@@ -153,7 +153,7 @@ final class ScratchNetwork {
 
     /** The port is an ephemeral one, so no server on this machine is configured to use it. */
     private static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddresses.forString(HOST))) {
             return HOST + ":" + socket.getLocalPort();
         }
     }

@@ -10,7 +10,6 @@ import java.util.Map;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage.Type;
 import org.hyperledger.fabric.protos.peer.GetState;
 import org.hyperledger.fabric.protos.peer.PutState;
 import org.hyperledger.fabric.protos.peer.Response;
@@ -25,7 +24,7 @@ final class ScriptedChaincode extends ChaincodeGrpc.ChaincodeImplBase {
         packageId = id;
     }
 
-    private static ChaincodeMessage message(Type type, MessageLite.Builder payload) {
+    private static ChaincodeMessage message(ChaincodeMessage.Type type, MessageLite.Builder payload) {
         return ChaincodeMessage.newBuilder()
                 .setType(type)
                 .setPayload(payload.build().toByteString())
@@ -36,26 +35,30 @@ final class ScriptedChaincode extends ChaincodeGrpc.ChaincodeImplBase {
         String key = transaction.getTxid();
         ByteString text = ByteString.copyFromUtf8(key);
         return List.of(
-                        message(Type.GET_STATE, GetState.newBuilder().setKey(key)),
                         message(
-                                Type.PUT_STATE,
+                                ChaincodeMessage.Type.GET_STATE,
+                                GetState.newBuilder().setKey(key)),
+                        message(
+                                ChaincodeMessage.Type.PUT_STATE,
                                 PutState.newBuilder().setKey(key).setValue(transaction.getPayload())),
                         message(
-                                Type.PUT_STATE,
+                                ChaincodeMessage.Type.PUT_STATE,
                                 PutState.newBuilder().setKey("of" + key).setValue(text)),
                         message(
-                                Type.COMPLETED,
+                                ChaincodeMessage.Type.COMPLETED,
                                 Response.newBuilder().setStatus(OK).setPayload(text)))
                 .iterator();
     }
 
     @Override
     public StreamObserver<ChaincodeMessage> connect(StreamObserver<ChaincodeMessage> peer) {
-        peer.onNext(message(Type.REGISTER, ChaincodeID.newBuilder().setName(packageId)));
+        peer.onNext(
+                message(ChaincodeMessage.Type.REGISTER, ChaincodeID.newBuilder().setName(packageId)));
         Map<String, Iterator<ChaincodeMessage>> running = new HashMap<>();
         return new Listener<>(said -> {
             String id = said.getTxid();
-            Iterator<ChaincodeMessage> script = said.getType() == Type.TRANSACTION ? script(said) : running.remove(id);
+            Iterator<ChaincodeMessage> script =
+                    said.getType() == ChaincodeMessage.Type.TRANSACTION ? script(said) : running.remove(id);
             if (script != null) {
                 ChaincodeMessage next = script.next();
                 if (script.hasNext()) {

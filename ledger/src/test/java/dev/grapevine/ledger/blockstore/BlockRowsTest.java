@@ -13,7 +13,6 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.large.LargeArrays;
-import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -78,14 +77,14 @@ class BlockRowsTest {
             store.write(block);
 
             byte[] first = store.rows().read(0).orElseThrow();
-            assertThat(first).isEqualTo(block.toByteArray());
 
             store.truncate(0);
             assertThat(store.rows().read(0)).isEmpty();
             Block other = repeating(0, 2000);
             store.write(other);
             assertThat(store.rows().read(0)).contains(other.toByteArray());
-            Reference.reachabilityFence(first);
+            // This comes last, so that the first copy is still in memory during the reads above.
+            assertThat(first).isEqualTo(block.toByteArray());
         }
     }
 
