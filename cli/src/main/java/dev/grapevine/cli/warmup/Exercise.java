@@ -38,7 +38,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
 
 /**
  * The work of a warm-up, in steps of some milliseconds. A leader endorses proposals and commits them in blocks, a follower gets those blocks by
- * gossip, and a client listens for the follower's commits. Every answer is checked, since a refusal would warm the wrong code.
+ * gossip, and a client listens for the commits of both. Every answer is checked, since a refusal would warm the wrong code.
  */
 public final class Exercise {
     private static final String CHAINCODE = "scripted";
@@ -107,7 +107,13 @@ public final class Exercise {
         GossipPeer leader = network.startPeer(Optional.empty());
         Connection client = join(network, leader);
         pace.awaitTurn();
-        Connection listener = join(network, network.startPeer(Optional.of(leader)));
+        listen(client);
+        listen(join(network, network.startPeer(Optional.of(leader))));
+        last = network.genesis().getHeader();
+        return client;
+    }
+
+    private void listen(Connection listener) {
         SeekInfo.Builder seek = SeekInfo.newBuilder();
         seek.getStartBuilder().getSpecifiedBuilder().setNumber(1);
         seek.getStopBuilder().getSpecifiedBuilder().setNumber(Long.MAX_VALUE);
@@ -117,8 +123,6 @@ public final class Exercise {
                         HeaderType.DELIVER_SEEK_INFO,
                         CHANNEL.name(),
                         seek.build().toByteString()));
-        last = network.genesis().getHeader();
-        return client;
     }
 
     private Connection join(ScratchNetwork network, GossipPeer peer) throws IOException, InterruptedException {
@@ -174,6 +178,13 @@ public final class Exercise {
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
         pace.awaitTurn();
         BlockHeader sent = network.feed().send(last, transactions);
+        // The follower may commit first, and the leader endorses the next proposal, so both peers must report.
+        awaitCommit(sent, transactions.size());
+        awaitCommit(sent, transactions.size());
+        last = sent;
+    }
+
+    private void awaitCommit(BlockHeader sent, int transactions) throws InterruptedException, TimeoutException {
         DeliverResponse event = commits.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
         if (event == null) {
             throw new TimeoutException("block " + sent.getNumber() + " was not committed");
@@ -181,10 +192,9 @@ public final class Exercise {
         if (event.getFilteredBlock().getFilteredTransactionsList().stream()
                         .filter(transaction -> transaction.getTxValidationCode() == TxValidationCode.VALID)
                         .count()
-                != transactions.size()) {
+                != transactions) {
             throw new IllegalStateException("block " + sent.getNumber() + " has an invalid transaction");
         }
-        last = sent;
     }
 
     /** Calls the gateway, and then the endorser with many proposals at once. These transactions are not committed. */
