@@ -2,10 +2,12 @@ package dev.grapevine.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChainComparison;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
+import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.interop.lab.Leadership;
 import java.time.Duration;
@@ -50,6 +52,8 @@ class LeaderDeathsTest {
             Leadership.await(leading);
             others.forEach(LabPeer::resume);
             FabricNetwork.awaitMembers(SOON, all.size(), all);
+            // A peer that has just started and has not heard a declaration yet holds an ordinary election.
+            Await.until(SOON, "our nodes know the only leader", () -> agree(all));
             LabPeer leader = Leadership.awaitOne(all);
             assertThat(leading).contains(leader);
             ProcessHandle.of(leader.pid()).orElseThrow().destroyForcibly();
@@ -65,5 +69,15 @@ class LeaderDeathsTest {
             ChainComparison.assertSameChain(network.peer0OfOrg2(), peer, height);
         }
         assertThat(gaps).allMatch(gap -> gap.compareTo(BOUND) <= 0);
+    }
+
+    private static boolean agree(List<LabPeer> peers) {
+        List<? extends LabPeer> leaders = Leadership.leaders(peers);
+        return leaders.size() == 1 && peers.stream().allMatch(peer -> knows(peer, leaders.get(0)));
+    }
+
+    /** Go peers do not show whom they follow. */
+    private static boolean knows(LabPeer peer, LabPeer leader) {
+        return !(peer instanceof GrapevineNode node) || node.page().contains("\"leader\":\"" + leader.pkiId());
     }
 }
