@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** What holds for both images. */
+/** Both images must pass these checks. */
 final class ImageChecks {
     /** With this variable, the JVM says where each class comes from. */
     static final String CLASS_LOG = "JAVA_TOOL_OPTIONS=-Xlog:class+load";

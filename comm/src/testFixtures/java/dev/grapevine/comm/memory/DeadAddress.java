@@ -1,6 +1,6 @@
 package dev.grapevine.comm.memory;
 
-/** What a dial finds at the address of a node that was killed. */
+/** The address of a killed node treats a dial in one of these ways. */
 public enum DeadAddress {
     /** The host is still there, and refuses the connection. */
     REFUSES,

@@ -31,7 +31,7 @@ final class Supervisor {
             "sh", "-c", "ip link add type bridge && ip link add type veth && unshare --net true && nsenter --version");
 
     /**
-     * What the driver is told.
+     * The supervisor passes these settings to the driver.
      *
      * @param isolated whether the driver has a network namespace of its own
      */
