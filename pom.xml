@@ -18,28 +18,28 @@
     <module>bom</module>
     <module>proto</module>
     <module>crypto</module>
-    <module>data</module>
+    <module>cluster/data</module>
     <module>comm</module>
     <module>discovery</module>
     <module>gossip</module>
     <module>channel</module>
-    <module>privdata</module>
+    <module>peer-node/privdata</module>
     <module>election</module>
     <module>state</module>
-    <module>ledger</module>
-    <module>chaincode</module>
-    <module>node</module>
-    <module>docker</module>
-    <module>replication</module>
-    <module>services</module>
-    <module>orderer</module>
+    <module>peer-node/ledger</module>
+    <module>peer-node/chaincode</module>
+    <module>cluster</module>
+    <module>peer-node/docker</module>
+    <module>peer-node/replication</module>
+    <module>peer-node/services</module>
+    <module>dev-orderer</module>
     <module>peer-node</module>
-    <module>micrometer</module>
+    <module>cluster/micrometer</module>
     <module>examples/channel-follower</module>
     <module>examples/job-scheduler</module>
     <module>examples/claims-contract</module>
     <module>testing/compatibility</module>
-    <module>simulation</module>
+    <module>laboratory/simulation</module>
     <module>cli</module>
     <module>laboratory</module>
     <module>testing/interop</module>

@@ -74,7 +74,7 @@
             <phase>verify</phase>
             <goals><goal>compile</goal></goals>
             <configuration>
-              <includes><include>*/src/main/java/**/*.java</include><include>testing/*/src/main/java/**/*.java</include></includes>
+              <includes><include>*/src/main/java/**/*.java</include><include>*/*/src/main/java/**/*.java</include></includes>
               <!-- The fields that picocli fills count as initialised. -->
               <compilerArgs combine.children="append">
                 <arg>${lint.options} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</arg>
@@ -90,7 +90,7 @@
             <phase>verify</phase>
             <goals><goal>testCompile</goal></goals>
             <configuration>
-              <testIncludes><include>*/src/test*/java/**/*.java</include><include>testing/*/src/test*/java/**/*.java</include></testIncludes>
+              <testIncludes><include>*/src/test*/java/**/*.java</include><include>*/*/src/test*/java/**/*.java</include></testIncludes>
               <compilerArgs combine.children="append">
                 <arg>--should-stop=ifNoError=FLOW</arg>
                 <arg>${lint.options}</arg>

@@ -98,7 +98,7 @@ class SignatureProvidersTest {
     }
 
     private static List<Block> recorded() throws IOException {
-        Path file = Path.of("../ledger/src/test/resources/recorded/blocks.gz");
+        Path file = Path.of("../peer-node/ledger/src/test/resources/recorded/blocks.gz");
         try (InputStream input = new BufferedInputStream(new GZIPInputStream(Files.newInputStream(file)))) {
             List<Block> blocks = new ArrayList<>();
             for (Block next = Block.parseDelimitedFrom(input); next != null; next = Block.parseDelimitedFrom(input)) {

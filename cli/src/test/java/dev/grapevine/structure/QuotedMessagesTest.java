@@ -27,7 +27,7 @@ class QuotedMessagesTest {
             "Unsuccessful response received");
 
     @Test
-    void everyMessageInTroubleshootingIsInTheSources() throws IOException {
+    void everyMessageInTroubleshootingIsInTheSources() {
         String sources = mainSources();
 
         List<String> phrases = MESSAGE_TABLE
@@ -46,22 +46,11 @@ class QuotedMessagesTest {
     }
 
     /** All main sources, with the string literals joined that continue on the next line. */
-    private static String mainSources() throws IOException {
-        try (Stream<Path> modules = Files.list(TOP)) {
-            return modules.map(module -> module.resolve("src/main/java"))
-                    .filter(Files::isDirectory)
-                    .flatMap(QuotedMessagesTest::files)
-                    .map(file -> read(file).replaceAll("\"\\s*\\+ \"", ""))
-                    .collect(joining());
-        }
-    }
-
-    private static Stream<Path> files(Path directory) {
-        try (Stream<Path> all = Files.walk(directory)) {
-            return all.filter(Files::isRegularFile).toList().stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static String mainSources() {
+        return SourceTree.javaFiles().stream()
+                .filter(file -> file.toString().contains("/src/main/"))
+                .map(file -> read(file).replaceAll("\"\\s*\\+ \"", ""))
+                .collect(joining());
     }
 
     private static String read(Path file) {

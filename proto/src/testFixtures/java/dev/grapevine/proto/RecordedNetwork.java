@@ -24,13 +24,10 @@ public final class RecordedNetwork {
 
     private RecordedNetwork() {}
 
-    /** Modules lie one folder below the project's, or two. A process that runs elsewhere is told the folder. */
+    /** A process that runs outside the checkout is given the directory as a property. */
     private static Path root() {
-        Path besideTheModule = Path.of("..", "testing", "test-data");
-        Path usual = Files.isDirectory(besideTheModule)
-                ? besideTheModule
-                : Path.of("..").resolve(besideTheModule);
-        return Path.of(System.getProperty("grapevine.testData", usual.toString()));
+        String given = System.getProperty("grapevine.testData");
+        return given != null ? Path.of(given) : Checkout.path("testing/test-data");
     }
 
     /** A file or folder, by its path below {@code test-data}. */

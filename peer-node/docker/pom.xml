@@ -7,20 +7,21 @@
     <groupId>dev.grapevine</groupId>
     <artifactId>grapevine</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>grapevine-data</artifactId>
-  <name>Grapevine data</name>
-  <description>Maps, sets, counters, events and leases that members share without a ledger</description>
-
-  <properties>
-    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
-  </properties>
+  <artifactId>grapevine-docker</artifactId>
+  <name>Grapevine Docker</name>
+  <description>Builds and runs chaincode in containers, as a Go peer does</description>
 
   <dependencies>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId><type>test-jar</type></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId><type>test-jar</type></dependency>
   </dependencies>
 </project>

@@ -7,6 +7,7 @@
     <groupId>dev.grapevine</groupId>
     <artifactId>grapevine</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>grapevine-micrometer</artifactId>
   <name>Grapevine Micrometer</name>

@@ -1,5 +1,6 @@
 package dev.grapevine.simulation.scenario;
 
+import dev.grapevine.proto.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -31,7 +32,7 @@ class ScenariosTest {
     @Test
     void eachFileOfTheProjectHasAName() throws IOException {
         try (Stream<Path> files =
-                Files.list(Path.of("../simulation/src/main/resources/dev/grapevine/simulation/scenario"))) {
+                Files.list(Checkout.path("laboratory/simulation/src/main/resources/dev/grapevine/simulation/scenario"))) {
             assertThat(files.map(file -> String.valueOf(file.getFileName())))
                     .containsExactlyInAnyOrderElementsOf(
                             Scenarios.NAMES.stream().map(name -> name + ".yaml").toList());
