@@ -26,6 +26,7 @@
     <module>peer-node/privdata</module>
     <module>election</module>
     <module>state</module>
+    <module>peer-node/transactions</module>
     <module>peer-node/ledger</module>
     <module>peer-node/chaincode</module>
     <module>cluster</module>
@@ -111,6 +112,7 @@
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-transactions</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

@@ -1,10 +1,10 @@
 package dev.grapevine.simulation.scenario;
 
-import dev.grapevine.proto.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.grapevine.proto.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +31,8 @@ class ScenariosTest {
 
     @Test
     void eachFileOfTheProjectHasAName() throws IOException {
-        try (Stream<Path> files =
-                Files.list(Checkout.path("laboratory/simulation/src/main/resources/dev/grapevine/simulation/scenario"))) {
+        try (Stream<Path> files = Files.list(
+                Checkout.path("laboratory/simulation/src/main/resources/dev/grapevine/simulation/scenario"))) {
             assertThat(files.map(file -> String.valueOf(file.getFileName())))
                     .containsExactlyInAnyOrderElementsOf(
                             Scenarios.NAMES.stream().map(name -> name + ".yaml").toList());
