@@ -3,16 +3,19 @@ package dev.grapevine.cluster;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 /**
- * The answers of members.
+ * The responses to a request that was sent to several members.
  *
- * @param missing why the others have not
+ * @param given the response of each member that has responded
+ * @param missing the reason why each other member has not responded
  */
+@PublicApi
 public record Answers(Map<ClusterMember, ByteString> given, Map<ClusterMember, String> missing) {
     static Answers of(List<ClusterMember> asked, Map<PkiId, Verdict<ByteString>> said) {
         Map<ClusterMember, ByteString> given = new LinkedHashMap<>();

@@ -15,6 +15,7 @@ import dev.grapevine.node.message.Messages;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.extension.ProgramMessage;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +29,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A member of a cluster: it knows who else is there, shares data with them, and lets programs talk to each other. All of it goes over mutual
- * TLS between holders of certificates of one authority, which {@code grapevine cluster init} makes.
+ * A member of a cluster, which discovers the other members, exchanges messages with them and replicates data. Members
+ * use mutual TLS with certificates of one CA, which {@code grapevine cluster init} creates.
  *
  * <pre>{@code
  * try (Cluster cluster = Cluster.of(Path.of("web1"), "10.0.0.7:7946").seeds("cluster.internal:7946").start().join()) {
@@ -40,18 +41,16 @@ import java.util.function.Predicate;
  * }
  * }</pre>
  *
- * <ul>
- *   <li>Who is there: {@link #members} now, {@link #onMembers} from now on. Each has a name, an address and {@linkplain #setProperties properties}.
- *   <li>To say something to one member: {@link #tell} without a promise, {@link #ask} with an answer. The other side listens with {@link #onMessage}
- *       or {@link #onQuestion}.
- *   <li>What all should know, also those who come later: {@link #data}. Leases are there, too, for what only one may do at a time.
- * </ul>
+ * <p>{@link #members} and {@link #onMembers} show the membership. {@link #tell} sends a message and {@link #ask} sends
+ * a request; the receiver handles them with {@link #onMessage} or {@link #onQuestion}. A message has at most 64 KiB.
+ * {@link #data} holds leases and the replicated data, which also reaches members that join later.
  *
- * <p>Methods may be called from any thread, listeners included, and never wait: what takes time returns a future. Listeners run on the executor they
- * are registered with, each one's events in order, until their {@link Subscription} is closed. Values have at most {@link Messages#MAX_BYTES} bytes.
+ * <p>Any thread may call these methods, including a listener. Slow operations return a future, and only {@link #close}
+ * blocks. Each listener receives its events in order on its executor, until its {@link Subscription} is closed.
  */
+@PublicApi
 public final class Cluster implements AutoCloseable {
-    /** The label of clusters without one of their own. */
+    /** The default label of a cluster. */
     public static final String LABEL = "cluster";
 
     private static final Duration ROUND_TRIP = Duration.ofSeconds(10);
@@ -92,10 +91,11 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Begins to describe a member.
+     * Returns a builder for a member.
      *
-     * @param identity its folder, as {@code grapevine cluster init} has made it: {@code msp} and {@code tls} are in it
-     * @param address where others reach it, {@code host:port}
+     * @param identity the member's directory with {@code msp} and {@code tls}, as {@code grapevine cluster init}
+     *     creates it
+     * @param address the advertised address, as {@code host:port}
      */
     public static ClusterBuilder of(Path identity, String address) {
         return new ClusterBuilder(identity, address);
@@ -110,7 +110,7 @@ public final class Cluster implements AutoCloseable {
         return runtime.ask(parts -> parts.roster().others());
     }
 
-    /** Tells of the members that are there, and then of those who come, go and change. */
+    /** Registers a listener for members that join, leave or change. It first receives the current members. */
     public Subscription onMembers(Executor executor, Consumer<MemberChange> listener) {
         return subscriptions.events(
                 executor,
@@ -133,16 +133,17 @@ public final class Cluster implements AutoCloseable {
         });
     }
 
-    /** Data that all members share: maps, sets, counters, events, a value of each member. */
+    /** Returns the replicated data of all members: maps, sets, counters, events and per-member values. */
     public SharedData data() {
         return member.data(Scope.EVERYBODY);
     }
 
     /**
-     * Data that only some members share, such as those of a data centre. It is a convenience, not a fence, as far as it depends on properties: these
-     * are the members' own words.
+     * Returns the replicated data of a group, such as a data centre. A group that depends on properties is not access
+     * control, because members choose their own properties.
      *
-     * @param members who belongs to the group; runs on this member's own thread and must not wait. All have to choose the same
+     * @param members selects the group's members, and must be the same on all of them. It runs on the event loop and
+     *     must not block
      */
     public CompletableFuture<SharedData> data(String group, Predicate<ClusterMember> members) {
         Scope scope = Scope.group(group);
@@ -152,16 +153,16 @@ public final class Cluster implements AutoCloseable {
                 .thenApply(joined -> member.data(scope));
     }
 
-    /** Sends a message, without a promise that it arrives. An answer to a question tells. */
+    /** Sends a message with best effort. Use {@code ask} to confirm the delivery. */
     public void tell(ClusterMember to, String topic, ByteString value) {
         ProgramMessage message = Messages.message(topic, value);
         runtime.run(parts -> parts.member().messages().tell(to.id(), message));
     }
 
     /**
-     * Asks a member.
+     * Sends a request to a member.
      *
-     * @return its answer; fails with the reason if there is none within the time
+     * @return the response. The future fails with the reason if no response arrives in time
      */
     public CompletableFuture<ByteString> ask(ClusterMember whom, String topic, ByteString value, Duration timeout) {
         ProgramMessage message = Messages.message(topic, value);
@@ -184,10 +185,10 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Asks all other members, or some.
+     * Sends a request to the other members that match a condition.
      *
-     * @param whom runs on this member's own thread and must not wait
-     * @return done when all have answered, or the time is over
+     * @param whom selects the receivers. It runs on the event loop and must not block
+     * @return a future that completes when all receivers have responded, or at the timeout
      */
     public CompletableFuture<Answers> ask(
             Predicate<ClusterMember> whom, String topic, ByteString value, Duration timeout) {
@@ -200,7 +201,10 @@ public final class Cluster implements AutoCloseable {
         });
     }
 
-    /** Tells of messages on a topic from now on, in place of who was told before. A question is answered with nothing once the listener returns. */
+    /**
+     * Sets the listener of a topic, and replaces any earlier one. A request gets an empty response when the listener
+     * returns.
+     */
     public Subscription onMessage(String topic, Executor executor, Consumer<Message> listener) {
         return onQuestion(topic, executor, message -> {
             listener.accept(message);
@@ -208,7 +212,10 @@ public final class Cluster implements AutoCloseable {
         });
     }
 
-    /** Answers questions on a topic from now on, in place of who answered before. If the answerer throws, the asker is told that there is no answer. */
+    /**
+     * Sets the request handler of a topic, and replaces any earlier one. If the handler throws an exception, the
+     * sender's request fails.
+     */
     public Subscription onQuestion(String topic, Executor executor, Function<Message, ByteString> answerer) {
         return subscriptions.events(
                 executor,
@@ -236,7 +243,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** The time that a message to a member and back takes. The first one may have to connect them. */
+    /** Measures the round-trip time to a member. The first measurement may include the time to connect. */
     public CompletableFuture<Duration> roundTrip(ClusterMember to) {
         long start = runtime.loop().nanoTime();
         return ask(to, "", ByteString.EMPTY, ROUND_TRIP)
@@ -244,10 +251,10 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Takes the certificates that are in its folder now. Others see this member leave and come back with a new id; listeners and shared data stay,
-     * other calls fail for that moment.
+     * Reloads the certificates from the member's directory. Other members see this member leave and rejoin with a new
+     * ID. Listeners and replicated data are kept, and other calls fail during the renewal.
      *
-     * @return fails, and all stays as it was, if the files cannot be used
+     * @return a future that fails, with nothing changed, if the files cannot be used
      */
     public CompletableFuture<Void> renew() {
         return runtime.onServices(options::options).thenCompose(renewed -> {
@@ -256,12 +263,12 @@ public final class Cluster implements AutoCloseable {
         });
     }
 
-    /** This member as programs see it that know more of gossip; for {@code NodeOperations}, which serves health and metrics, too. */
+    /** Returns the underlying gossip member, which {@code NodeOperations} needs to serve health checks and metrics. */
     public GossipMember member() {
         return member;
     }
 
-    /** Leaves, and waits for that. The others are told, and need not find out. */
+    /** Sends a leave message to the other members, and waits until this member has stopped. */
     @Override
     public void close() {
         member.close();

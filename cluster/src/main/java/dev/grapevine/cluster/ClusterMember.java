@@ -3,17 +3,19 @@ package dev.grapevine.cluster;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.extension.MemberProperties;
 import java.util.Map;
 
 /**
  * A member of a cluster.
  *
- * @param id of its certificate; a new certificate is a new id
- * @param name in its certificate, which nobody else can have
- * @param address where others reach it, {@code host:port}
- * @param properties what it says of itself: its role, its zone, the version of its program
+ * @param id the ID of the member's certificate, which changes when the certificate is renewed
+ * @param name the common name in that certificate
+ * @param address the advertised address, as {@code host:port}
+ * @param properties the properties that the member publishes, such as its role, zone or version
  */
+@PublicApi
 public record ClusterMember(PkiId id, String name, String address, Map<String, String> properties) {
     public ClusterMember {
         properties = Map.copyOf(properties);

@@ -1,11 +1,14 @@
 package dev.grapevine.cluster;
 
-/** A member has come, gone, or changed its address or its properties. */
+import dev.grapevine.proto.api.PublicApi;
+
+/** A member has joined, has left, or has changed its address or properties. */
+@PublicApi
 public record MemberChange(Kind kind, ClusterMember member) {
-    /** Known changes. */
+    /** The kinds of change. */
     public enum Kind {
         JOINED,
-        /** Whether it has said so or has fallen silent. */
+        /** The member has sent a leave message, or has stopped responding. */
         LEFT,
         UPDATED
     }

@@ -3,13 +3,17 @@ package dev.grapevine.cluster;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.Member;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The members as programs and people know them. On the loop only. */
+/** Describes the members of a cluster. It may be used only on the event loop; applications call {@link Cluster}. */
+@PublicApi
 public final class Roster {
     private final Member member;
 
+    @Internal
     public Roster(Member member) {
         this.member = member;
     }

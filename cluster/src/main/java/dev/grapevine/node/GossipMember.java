@@ -15,6 +15,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -25,15 +26,17 @@ import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
 /**
- * A member of a gossip network, for a program to embed: it knows who else is there, and sends and gets messages. It needs no channel and
- * no ledger; a peer that replicates channels is one with more.
+ * An embedded member of a gossip network. It discovers the other members and exchanges messages with them, without a
+ * channel or a ledger. The subclass {@code GossipPeer} adds those.
  *
- * <p>Methods may be called from any thread, listeners and callbacks included, and never wait: what takes time returns a future.
- * Listeners run on the executor they are registered with, each one's events in order, until their {@link Subscription} is closed.
- * Before {@link #start} has ended and after {@link #stop}, calls fail.
+ * <p>Any thread may call these methods, including a listener. Slow operations return a future, and only {@link #close}
+ * blocks. Each listener receives its events in order on its executor, until its {@link Subscription} is closed. Calls
+ * fail before {@link #start} has completed, and after {@link #stop}.
  *
- * <p>Messages here are those of Fabric's gossip protocol; for a program's own see {@link dev.grapevine.cluster.Cluster}.
+ * <p>This class sends the messages of Fabric's gossip protocol. {@link dev.grapevine.cluster.Cluster} sends an
+ * application's own messages.
  */
+@PublicApi
 public class GossipMember implements AutoCloseable {
     private final NodeRuntime<?> runtime;
     private final Subscriptions<?> subscriptions;
@@ -44,10 +47,10 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
-     * A member that does nothing before {@link #start}. It trusts the identities of its own organisation.
+     * Creates a member that is idle until {@link #start}. It trusts the identities of its own organisation.
      *
-     * @param resources shared with the other members of this process; closed by whoever made them
-     * @param meters where it reports its numbers; {@link Meters#NONE} for nowhere
+     * @param resources the threads that the members of this process share. The caller closes them
+     * @param meters receives the metrics; {@link Meters#NONE} discards them
      */
     public static GossipMember create(
             NodeOptions options, MemberSettings settings, NodeResources resources, Meters meters) {
@@ -59,32 +62,32 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
-     * Binds the address and looks for the others.
+     * Binds the listening address and begins to discover other members.
      *
-     * @return done when this node is reachable; fails if its identity has expired, its address is taken or its storage cannot be
-     *     opened
+     * @return a future that completes when this node is reachable. It fails if the identity has expired, the address is
+     *     in use, or the storage cannot be opened
      */
     public final CompletableFuture<Void> start() {
         return runtime.start();
     }
 
-    /** Ends links, streams and ledgers. Nothing that was committed is lost. */
+    /** Closes all connections, streams and ledgers. No committed data is lost. */
     public final CompletableFuture<Void> stop() {
         return runtime.stop();
     }
 
     /**
-     * Done when this node has stopped. Fails, with what was missing, if it had to stop by itself because the process has no memory left; a
-     * new one may be started in its place when there is some again.
+     * Returns a future that completes when this node has stopped. It fails if the node stopped itself because the
+     * process ran out of memory. A new node may then be started once memory is available.
      */
     public final CompletableFuture<Void> ended() {
         return runtime.ended();
     }
 
     /**
-     * Stops, and waits for it.
+     * Stops the node, and waits until it has stopped.
      *
-     * @throws IllegalStateException on the node's own thread, from a listener that runs there, where waiting would never end
+     * @throws IllegalStateException if it is called on the node's event loop, where it would deadlock
      */
     @Override
     public final void close() {
@@ -94,7 +97,7 @@ public class GossipMember implements AutoCloseable {
         stop().join();
     }
 
-    /** The port it listens on; the real one also if 0 was asked for. */
+    /** Returns the bound port, which the operating system has chosen if the configured port is 0. */
     public final int port() {
         return runtime.port();
     }
@@ -123,7 +126,7 @@ public class GossipMember implements AutoCloseable {
         return runtime.ask(parts -> parts.member().discovery().self());
     }
 
-    /** Tells of members that come, go and change. */
+    /** Registers a listener for members that join, leave or change. */
     public final Subscription onMembership(Executor executor, MembershipListener listener) {
         return subscriptions.membership(executor, listener);
     }
@@ -133,12 +136,12 @@ public class GossipMember implements AutoCloseable {
         return change(member -> member.discovery().updateMetadata(metadata));
     }
 
-    /** Declares a member dead until it is heard of again. */
+    /** Declares a member dead until its next alive message arrives. */
     public final CompletableFuture<Void> suspect(PkiId peer) {
         return change(member -> member.discovery().suspect(peer));
     }
 
-    /** Judges the identities of all members again, as after a change of the local MSP. */
+    /** Validates the identities of all members again, for example after a change of the local MSP. */
     public final CompletableFuture<Void> revalidateIdentities() {
         return change(Member::revalidateIdentities);
     }
@@ -149,20 +152,21 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
-     * The data that this member shares with others.
+     * Returns the replicated data of a scope.
      *
-     * @param scope {@link Scope#EVERYBODY}, this member's organisation, one of its channels, or a group it has joined
-     * @throws IllegalArgumentException if it does not belong to the scope
+     * @param scope {@link Scope#EVERYBODY}, this member's organisation, one of its channels, or a group that it has
+     *     joined
+     * @throws IllegalArgumentException if this member does not belong to the scope
      */
     public final SharedData data(Scope scope) {
         return new SharedData(runtime, subscriptions, scope);
     }
 
     /**
-     * Shares data with some members only, such as those of a data centre.
+     * Joins a group, such as a data centre, and returns its replicated data.
      *
-     * @param name of the group
-     * @param members who belongs to it, by what they say of themselves; runs on the node's loop. All have to choose the same
+     * @param members selects the group's members by their metadata, and must be the same on all of them. It runs on the
+     *     event loop
      */
     public final CompletableFuture<SharedData> joinGroup(String name, Predicate<NetworkMember> members) {
         Scope group = Scope.group(name);
@@ -170,7 +174,7 @@ public class GossipMember implements AutoCloseable {
                 .thenApply(joined -> data(group));
     }
 
-    /** Sends an unsigned message to some members, without a promise. */
+    /** Sends an unsigned message to some members, with best effort. */
     public final void send(GossipMessage message, Collection<RemotePeer> peers) {
         List<RemotePeer> receivers = List.copyOf(peers);
         SignedGossipMessage unsigned = SignedGossipMessage.unsigned(message);
@@ -178,9 +182,10 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
-     * Signs a message and pushes it, as its tag demands; alive, state-info and leadership messages are this node's own.
+     * Signs a message, and pushes it to the members that its tag allows. The node itself sends the alive, state info
+     * and leadership messages.
      *
-     * @throws IllegalArgumentException for a block, which nobody may spread unverified
+     * @throws IllegalArgumentException if the message is a block, which must be verified first
      */
     public final void gossip(GossipMessage message) {
         if (message.hasDataMsg()) {
@@ -190,7 +195,7 @@ public class GossipMember implements AutoCloseable {
         runtime.run(parts -> parts.member().signAndPush(message));
     }
 
-    /** Hands over a copy of every message of an authenticated peer that fits; it may have been handled here by then. */
+    /** Registers a listener for matching messages from authenticated peers. The node still handles them itself. */
     public final Subscription accept(
             Predicate<GossipMessage> fits, Executor executor, Consumer<SignedGossipMessage> receiver) {
         return acceptRaw(
@@ -200,9 +205,9 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
-     * Hands over every message of an authenticated peer that fits, with who sent it and the means to answer.
+     * Registers a listener for matching messages from authenticated peers, which also sees the sender and can respond.
      *
-     * @param fits runs on the node's loop and must not wait
+     * @param fits selects the messages. It runs on the event loop and must not block
      */
     public final Subscription acceptRaw(
             Predicate<ReceivedMessage> fits, Executor executor, Consumer<ReceivedMessage> receiver) {
@@ -210,22 +215,22 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
-     * The things that an operator should see to: certificates that have expired, and of a peer channels that halted, stand still or could
-     * not be opened. Empty while all is well; never fails, and takes some seconds at most.
+     * Returns the problems that need an operator, such as expired certificates and channels that have halted, stalled
+     * or failed to open. The list is empty on a healthy node. The future never fails, and completes within seconds.
      */
     public final CompletableFuture<List<FailedCheck>> health() {
         return runtime.health();
     }
 
     /**
-     * The faults that only a restart mends: a node whose loop is stuck, or whose server takes no calls. Empty while it is alive; never
-     * fails, and takes some seconds at most.
+     * Returns the problems that only a restart fixes, such as a stuck event loop or a server that accepts no calls. The
+     * future never fails, and completes within seconds.
      */
     public final CompletableFuture<List<FailedCheck>> liveness() {
         return runtime.liveness();
     }
 
-    /** Has a further certificate of this program watched like those of the node: its end is a metric, a warning, a failed check. */
+    /** Monitors the expiry of an application's certificate with a metric, warnings and a health check. */
     public final void watch(OwnCertificate certificate) {
         runtime.watch(certificate);
     }

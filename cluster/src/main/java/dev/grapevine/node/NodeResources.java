@@ -4,6 +4,8 @@ import dev.grapevine.comm.grpc.CallThreads;
 import dev.grapevine.comm.grpc.Libraries;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.node.health.PoolWatch;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.time.WorkerQueue;
 import java.time.Duration;
 import java.util.List;
@@ -18,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The resources that several peers in one JVM share: the network's threads, the workers that check signatures, the threads that answer
- * clients, and memory. Close it after the peers.
+ * The network threads, worker threads, service threads and memory budgets that the nodes of one JVM share. Close them
+ * after the nodes.
  */
+@PublicApi
 public final class NodeResources implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
 
@@ -67,16 +70,19 @@ public final class NodeResources implements AutoCloseable {
         };
     }
 
-    /** A worker for each processor, and a network thread for two: the network takes less than half of a busy peer's time. */
+    /**
+     * Creates a worker thread for each core, and a network thread for every two cores. The network takes less than half
+     * of a busy peer's CPU time.
+     */
     public static NodeResources create() {
         int processors = Runtime.getRuntime().availableProcessors();
         return create((processors + 1) / 2, processors);
     }
 
     /**
-     * With as many threads as given.
+     * Creates the given numbers of threads.
      *
-     * @throws IllegalArgumentException if one of the numbers is not positive
+     * @throws IllegalArgumentException if a number is not positive
      */
     public static NodeResources create(int networkThreads, int workerThreads) {
         if (networkThreads < 1 || workerThreads < 1) {
@@ -102,25 +108,26 @@ public final class NodeResources implements AutoCloseable {
         return heap;
     }
 
-    /** Where signatures and blocks are checked. */
+    /** Returns the pool that verifies signatures and blocks. */
     public ExecutorService workers() {
         return workers;
     }
 
-    /** Where clients are answered. Its tasks may wait for the disk, but never for another task, a timer or a peer. */
+    /** Returns the pool that serves clients. Its tasks may wait for the disk, but never for a task, timer or peer. */
     public ExecutorService services() {
         return services;
     }
 
     /**
-     * Gives each task a thread of its own, so that it may wait for anything. For rare operations that clients cannot multiply, such as starting a
-     * node or joining a channel.
+     * Returns an executor with a thread for each task, which may therefore block. It is meant for rare operations that
+     * clients cannot multiply, such as starting a node or joining a channel.
      */
     public Executor control() {
         return control;
     }
 
     /** Returns how many tasks the threads that answer clients have finished. */
+    @Internal
     public long servedTasks() {
         return services.load(false).finished();
     }
@@ -142,14 +149,14 @@ public final class NodeResources implements AutoCloseable {
     }
 
     /**
-     * Done once a thread has found no memory left, on the heap or beside it. The peers stop by themselves then; a program that has nothing
-     * else to do had better end, and be started again.
+     * Returns a future that completes when a thread has run out of heap or native memory. The nodes then stop
+     * themselves, and an application without other work should exit and be restarted.
      */
     public CompletableFuture<OutOfMemoryError> outOfMemory() {
         return memory.exhausted();
     }
 
-    /** Takes note of what has escaped a task. */
+    /** Reports a task's uncaught failure. An {@link OutOfMemoryError} completes {@link #outOfMemory}. */
     public void failed(Throwable failure) {
         if (failure instanceof OutOfMemoryError) {
             memory.uncaughtException(Thread.currentThread(), failure);

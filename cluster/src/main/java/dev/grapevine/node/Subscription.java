@@ -1,14 +1,17 @@
 package dev.grapevine.node;
 
-/** A listener's registration. Closing it from any thread ends it; closing it again does nothing. */
+import dev.grapevine.proto.api.PublicApi;
+
+/** The registration of a listener. Any thread may close it, and closing it again has no effect. */
 @FunctionalInterface
+@PublicApi
 public interface Subscription extends AutoCloseable, Runnable {
-    /** The listener is told nothing more, except for an event that it is being told of now. */
+    /** Removes the listener. An event that is being delivered still reaches it. */
     @Override
     void close();
 
     /**
-     * Ends it.
+     * Removes the listener.
      *
      * @deprecated use {@link #close}
      */

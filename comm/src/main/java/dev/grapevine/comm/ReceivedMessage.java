@@ -1,8 +1,13 @@
 package dev.grapevine.comm;
 
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.api.PublicApi;
 
-/** A message from an authenticated peer, with the means to answer it. On the loop only. */
+/**
+ * A message from an authenticated peer, with the means to respond. An application may respond from any thread, and the
+ * node's own handlers respond on the event loop.
+ */
+@PublicApi
 public interface ReceivedMessage {
     SignedGossipMessage message();
 

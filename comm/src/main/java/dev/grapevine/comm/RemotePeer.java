@@ -2,14 +2,16 @@ package dev.grapevine.comm;
 
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.api.PublicApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where to reach a peer, and whom to expect there.
+ * The address of a peer, and the identity that is expected there.
  *
- * @param endpoint {@code host:port} to dial when there is no live link
- * @param pkiId the peer expected there; null when only the address is known (bootstrap, anchor)
+ * @param endpoint the {@code host:port} that is dialled if no connection is open
+ * @param pkiId the expected peer, or null if only the address is known, as for a bootstrap peer or an anchor peer
  */
+@PublicApi
 public record RemotePeer(String endpoint, @Nullable PkiId pkiId) {
     @Override
     public String toString() {

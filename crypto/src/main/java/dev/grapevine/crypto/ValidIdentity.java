@@ -5,18 +5,21 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Instant;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /**
- * An identity that passed its MSP's validation. Expiry is not part of that: compare {@link #notAfter()} with the clock.
+ * An identity that has passed its MSP's validation. That validation ignores expiry, so compare {@link #notAfter()} with
+ * the clock.
  *
- * @param serialized the serialised msp.SerializedIdentity as received
+ * @param serialized the {@code msp.SerializedIdentity} as it was received
  */
+@PublicApi
 public record ValidIdentity(PkiId pkiId, MspId mspId, ByteString serialized, Instant notAfter) {
-    /** The common name in its certificate, such as {@code peer0.org1.example.com}; the PKI-ID's first digits if there is none. */
+    /** Returns the certificate's common name, or the first digits of the PKI-ID if it has none. */
     public String commonName() {
         try {
             PemText certificate = new PemText(

@@ -1,17 +1,26 @@
 package dev.grapevine.discovery;
 
-/** Told of changes of the membership, on the loop, after the table has changed. */
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+
+/**
+ * Receives the changes of the membership after they have been applied. An application's listener runs on its executor,
+ * and the node's own listeners run on the event loop.
+ */
+@PublicApi
 public interface MembershipListener {
-    /** A peer is here that was unknown or dead before. */
+    /** A peer that was unknown or dead is alive. */
     default void joined(NetworkMember member) {}
 
     /** A peer that was alive is dead or was purged. */
     default void left(NetworkMember member) {}
 
     /** The link to a living peer has broken, so messages to and from it may be lost. The peer may have been killed. */
+    @Internal
     default void linkBroke(NetworkMember member) {}
 
     /** A peer has started anew before its death was noticed, so it no longer has the roles that it had. */
+    @Internal
     default void restarted(NetworkMember member) {}
 
     /** A living peer changed its endpoints, its metadata or its revision. */

@@ -3,31 +3,33 @@ package dev.grapevine.discovery;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.PublicApi;
 
 /**
  * A peer as its last alive message describes it.
  *
- * @param endpoint the external endpoint, for every organisation; may be empty
- * @param internalEndpoint the endpoint for its own organisation; empty if unknown
- * @param revision of Grapevine's extensions it speaks; 0 for a plain Fabric peer
+ * @param endpoint the external endpoint, which all organisations see. It may be empty
+ * @param internalEndpoint the endpoint for the peer's own organisation; empty if it is unknown
+ * @param revision the revision of Grapevine's extensions that the peer supports, or 0 for a Go peer
  */
+@PublicApi
 public record NetworkMember(PkiId pkiId, String endpoint, String internalEndpoint, ByteString metadata, int revision) {
-    /** Where to dial it: the internal endpoint if known, else the external one. */
+    /** Returns the internal endpoint if it is known, and otherwise the external endpoint. */
     public String preferredEndpoint() {
         return internalEndpoint.isEmpty() ? endpoint : internalEndpoint;
     }
 
-    /** Whether it speaks Grapevine's extensions; if not, it is a plain Fabric peer. */
+    /** Returns whether the peer supports Grapevine's protocol extensions. */
     public boolean isExtended() {
         return revision > 0;
     }
 
-    /** Whether it may be known outside its organisation. */
+    /** Returns whether other organisations may learn of the peer. */
     public boolean hasExternalEndpoint() {
         return !endpoint.isEmpty();
     }
 
-    /** Its address for {@link dev.grapevine.comm.Comm}. */
+    /** Returns the address for sending messages to the peer. */
     public RemotePeer remotePeer() {
         return new RemotePeer(preferredEndpoint(), pkiId);
     }

@@ -1,9 +1,11 @@
 package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.regex.Pattern;
 
 /** The name of a channel: {@code [a-z][a-z0-9.-]*}, at most 249 characters, as Fabric demands. */
+@PublicApi
 public record ChannelId(String name) implements Comparable<ChannelId> {
     private static final Pattern LEGAL = Pattern.compile("[a-z][a-z0-9.-]*");
     private static final int MAX_LENGTH = 249;

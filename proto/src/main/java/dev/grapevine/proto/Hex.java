@@ -1,9 +1,11 @@
 package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.HexFormat;
 
-/** Bytes as lower-case hexadecimal text, the form Fabric logs and fixtures use. */
+/** Converts between bytes and lower-case hexadecimal text, which Fabric's logs use. */
+@PublicApi
 public final class Hex {
     private static final HexFormat FORMAT = HexFormat.of();
 

@@ -1,6 +1,9 @@
 package dev.grapevine.proto;
 
-/** The identifier of an organisation's membership service provider; two peers with equal MSP IDs are of one organisation. */
+import dev.grapevine.proto.api.PublicApi;
+
+/** The ID of an organisation's membership service provider. Peers with equal MSP IDs belong to one organisation. */
+@PublicApi
 public record MspId(String name) implements Comparable<MspId> {
     /** @throws IllegalArgumentException if the name is empty */
     public MspId {
@@ -14,7 +17,7 @@ public record MspId(String name) implements Comparable<MspId> {
         return name.compareTo(other.name);
     }
 
-    /** The name as a person may see it. */
+    /** Returns the name in a form that is safe to print. */
     @Override
     public String toString() {
         return Printable.of(name);

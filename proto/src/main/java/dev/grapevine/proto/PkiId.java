@@ -1,16 +1,18 @@
 package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.Comparator;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer's gossip identity: SHA-256(UTF-8(MSP ID) || certificate PEM as received), 32 bytes. A renewed certificate is a
- * new PKI-ID.
+ * A peer's gossip identity: the SHA-256 hash of its MSP ID in UTF-8, followed by its PEM certificate as received. A
+ * renewed certificate has a new PKI-ID.
  *
- * <p>The order is that of the bytes taken as unsigned numbers; leader election prefers the smaller.
+ * <p>PKI-IDs are ordered by their unsigned bytes, and leader election prefers the smaller one.
  */
+@PublicApi
 public final class PkiId implements Comparable<PkiId> {
     private static final Comparator<ByteString> UNSIGNED = ByteString.unsignedLexicographicalComparator();
 
@@ -23,7 +25,11 @@ public final class PkiId implements Comparable<PkiId> {
     private final long third;
     private final long fourth;
 
-    /** @throws IllegalArgumentException if {@code bytes} is empty; what the wire brings may have any other length */
+    /**
+     * Wraps a PKI-ID. Any length is accepted, because other peers may send any.
+     *
+     * @throws IllegalArgumentException if {@code bytes} is empty
+     */
     public PkiId(ByteString bytes) {
         if (bytes.isEmpty()) {
             throw new IllegalArgumentException("a PKI-ID must not be empty");
@@ -65,7 +71,7 @@ public final class PkiId implements Comparable<PkiId> {
         return bytes;
     }
 
-    /** The first eight bytes as a number; what is missing is 0. */
+    /** Returns the first eight bytes as a number. Missing bytes count as 0. */
     public long lead() {
         return first;
     }

@@ -1,6 +1,9 @@
 package dev.grapevine.proto;
 
-/** Carries a rejection out of nested checks, to where {@link Verdict#of} makes a verdict of it; it never leaves a module. */
+import dev.grapevine.proto.api.PublicApi;
+
+/** Carries a rejection out of nested checks to {@link Verdict#of}, which turns it into a result. */
+@PublicApi
 public final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,18 +1,20 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.api.PublicApi;
+
 /**
- * Why something a peer sent, or a certificate claims, was refused. A peer's misbehaviour is a value, never an exception.
+ * The reason why a message, a certificate or a request was refused. A peer's misbehaviour is reported as this value,
+ * and never as an exception.
  *
- * @param reason a short constant label in lower case with dashes, fit for a metric ("expired-identity")
- * @param detail what was wrong and what would have been right, for a person
+ * @param reason a constant label that is suitable for a metric, such as {@code expired-identity}
+ * @param detail a description of the problem for people
  */
+@PublicApi
 public record Rejection(String reason, String detail) {
-    /**
-     * The reason to refuse those with whose organisation we share no channel. They are well: one side has not joined yet, or has left.
-     */
+    /** The peer's organisation shares no channel with this peer, because one side has not joined yet or has left. */
     public static final String UNKNOWN_ORGANISATION = "unknown-organisation";
 
-    /** The reason to refuse ourselves: a node tries whether it can be reached, or is among its own bootstrap peers. */
+    /** The node has dialled itself, to test its address or because it is among its own bootstrap peers. */
     public static final String OWN_IDENTITY = "own-identity";
 
     /** Whether a peer that is refused for this reason has done nothing wrong. */

@@ -5,6 +5,8 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.large.LargeArrays;
@@ -21,11 +23,12 @@ import org.hyperledger.fabric.protos.gossip.SecretEnvelope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A gossip message together with the very bytes it travels in.
+ * A gossip message together with its serialised envelope.
  *
- * <p>The envelope is parsed once, where it enters. Signatures cover the payload exactly as it was transmitted, so a
- * message of somebody else is passed on as {@link #wire()} and never built anew (rules 1 and 2 of the envelope).
+ * <p>The envelope is parsed once, on arrival. A signature covers the payload exactly as it was transmitted, so another
+ * peer's message is forwarded as {@link #wire()} and is never serialised again.
  */
+@PublicApi
 public final class SignedGossipMessage {
     /** Bytes from which on it pays to share a payload instead of copying it. */
     private static final int LARGE_PAYLOAD = 4096;
@@ -66,6 +69,7 @@ public final class SignedGossipMessage {
      *
      * @throws MalformedMessageException if the frame is no envelope or its payload no gossip message
      */
+    @Internal
     public static SignedGossipMessage parse(ByteString wire) throws MalformedMessageException {
         try {
             return of(wire, BoundedParser.parse(wire, Envelope.getDefaultInstance()));
@@ -79,6 +83,7 @@ public final class SignedGossipMessage {
      *
      * @throws MalformedMessageException if its payload is no gossip message
      */
+    @Internal
     public static SignedGossipMessage of(Envelope envelope) throws MalformedMessageException {
         return of(envelope.toByteString(), envelope);
     }
@@ -88,6 +93,7 @@ public final class SignedGossipMessage {
      *
      * @throws MalformedMessageException if its payload is no gossip message
      */
+    @Internal
     public static SignedGossipMessage sharing(Envelope envelope) throws MalformedMessageException {
         return of(wireOf(envelope), envelope);
     }
@@ -102,7 +108,7 @@ public final class SignedGossipMessage {
         }
     }
 
-    /** A message without a signature, as Fabric sends blocks and everything whose origin the stream itself proves. */
+    /** Wraps a message without a signature, as Fabric does for blocks and wherever the stream proves the origin. */
     public static SignedGossipMessage unsigned(GossipMessage message) {
         if (message.getSerializedSize() >= LargeArrays.LARGE) {
             return build(Ropes.of(message), message, ByteString.EMPTY);
@@ -122,12 +128,14 @@ public final class SignedGossipMessage {
     }
 
     /** A message of our own, signed. */
+    @Internal
     public static SignedGossipMessage signed(GossipMessage message, PayloadSigner signer) {
         ByteString payload = message.toByteString();
         return build(payload, message, signer.sign(payload));
     }
 
     /** A message of our own, from its serialised form and the signature over that. */
+    @Internal
     public static SignedGossipMessage build(ByteString payload, GossipMessage message, ByteString signature) {
         Envelope envelope = Envelope.newBuilder()
                 .setPayload(payload)
@@ -160,12 +168,14 @@ public final class SignedGossipMessage {
     }
 
     /** This message with a signed secret beside it: the endpoint meant for the eyes of our own organisation. */
+    @Internal
     public SignedGossipMessage withSecret(String internalEndpoint, PayloadSigner signer) {
         ByteString payload = secret(internalEndpoint);
         return withSecret(payload, signer.sign(payload));
     }
 
     /** This message with a {@link #secret} that has been signed. */
+    @Internal
     public SignedGossipMessage withSecret(ByteString payload, ByteString signature) {
         Envelope with = envelope.toBuilder()
                 .setSecretEnvelope(
@@ -175,11 +185,13 @@ public final class SignedGossipMessage {
     }
 
     /** The payload of a secret envelope. */
+    @Internal
     public static ByteString secret(String internalEndpoint) {
         return Secret.newBuilder().setInternalEndpoint(internalEndpoint).build().toByteString();
     }
 
     /** This message without its secret envelope; payload and signature stay as they are. */
+    @Internal
     public SignedGossipMessage withoutSecret() {
         if (!envelope.hasSecretEnvelope()) {
             return this;
@@ -193,6 +205,7 @@ public final class SignedGossipMessage {
      *
      * @param route the part of the ring that the receiver has to see to
      */
+    @Internal
     public SignedGossipMessage withRoute(Route route) {
         SignedGossipMessage routeless = withoutRoute();
         UnknownFieldSet field = UnknownFieldSet.newBuilder()
@@ -208,6 +221,7 @@ public final class SignedGossipMessage {
     }
 
     /** This message without its route, and without any other field that Fabric does not know beside the payload. */
+    @Internal
     public SignedGossipMessage withoutRoute() {
         if (envelope.getUnknownFields().asMap().isEmpty()) {
             return this;
@@ -222,6 +236,7 @@ public final class SignedGossipMessage {
     }
 
     /** The route it came with; empty if there is none or it does not parse. */
+    @Internal
     public Optional<Route> route() {
         List<ByteString> found =
                 envelope.getUnknownFields().getField(Capability.FIELD).getLengthDelimitedList();
@@ -232,22 +247,25 @@ public final class SignedGossipMessage {
         }
     }
 
-    /** The serialised envelope: what came in, and what goes out when the message is passed on. */
+    /** Returns the serialised envelope as it was received, and as it is forwarded. */
     public ByteString wire() {
         return wire;
     }
 
     /** This message with a compressed form of its payload, which stays with it when its route changes. */
+    @Internal
     public SignedGossipMessage withCompressed(ByteString payload) {
         return new SignedGossipMessage(wire, envelope, message, null, payload);
     }
 
     /** The size of the compressed form that is held beside {@link #wire}; 0 if there is none. */
+    @Internal
     public int compressedSize() {
         return compressed.size();
     }
 
     /** The serialised envelope for a peer that accepts compressed blocks. Without a compressed form, this is {@link #wire}. */
+    @Internal
     public ByteString compressedWire() {
         return compressed.isEmpty()
                 ? wire
@@ -267,11 +285,13 @@ public final class SignedGossipMessage {
     }
 
     /** The message's content beyond Fabric's protocol, if its Fabric content is Empty; see {@link Extensions}. */
+    @Internal
     public Optional<Extension> extension() {
         return extension;
     }
 
     /** Whether it holds blocks, or what blocks are made of. */
+    @Internal
     public boolean carriesBlocks() {
         return switch (type()) {
             case DATA_MSG, DATA_UPDATE, STATE_RESPONSE -> true;
@@ -286,6 +306,7 @@ public final class SignedGossipMessage {
      *
      * @param kind of an immutable object, all fields of which are final
      */
+    @Internal
     public <T> T reading(Class<T> kind, Function<SignedGossipMessage, T> reader) {
         Object known = reading;
         if (kind.isInstance(known)) {
@@ -323,6 +344,7 @@ public final class SignedGossipMessage {
      * Whether payload and signature are present and valid under one identity, and so is the secret envelope if there is
      * one: a secret that does not verify spoils the whole message, as in Fabric.
      */
+    @Internal
     public boolean verify(PayloadVerifier verifier) {
         if (!verify(verifier, envelope.getSignature(), envelope.getPayload())) {
             return false;

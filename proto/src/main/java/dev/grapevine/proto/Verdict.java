@@ -1,14 +1,16 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.api.PublicApi;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of a check: either a value that passed it, or the reason why there is none.
+ * The result of a check, which holds either an accepted value or a {@link Rejection}.
  *
- * @param <T> what has passed
+ * @param <T> the type of the accepted value
  */
+@PublicApi
 public final class Verdict<T> {
     private final @Nullable T value;
     private final @Nullable Rejection rejection;
@@ -30,13 +32,13 @@ public final class Verdict<T> {
         return rejected(new Rejection(reason, detail));
     }
 
-    /** A check that either gives a value or is refused. */
+    /** A check that returns a value or throws its rejection. */
     @FunctionalInterface
     public interface Check<T> {
         T run() throws RefusedException;
     }
 
-    /** The outcome of a check that refuses by exception. */
+    /** Runs a check, and returns its value or its rejection. */
     public static <T> Verdict<T> of(Check<T> check) {
         try {
             return accepted(check.run());
@@ -50,9 +52,9 @@ public final class Verdict<T> {
     }
 
     /**
-     * The value that passed.
+     * Returns the accepted value.
      *
-     * @throws IllegalStateException if it was rejected
+     * @throws IllegalStateException if the result is a rejection
      */
     public T value() {
         if (value == null) {
@@ -61,7 +63,7 @@ public final class Verdict<T> {
         return value;
     }
 
-    /** The value that passed; for a check that is part of another. */
+    /** Returns the accepted value, or throws the rejection to an enclosing {@link Check}. */
     public T demand() throws RefusedException {
         if (rejection != null) {
             throw new RefusedException(rejection);
@@ -70,9 +72,9 @@ public final class Verdict<T> {
     }
 
     /**
-     * The reason of the refusal.
+     * Returns the rejection.
      *
-     * @throws IllegalStateException if it was accepted
+     * @throws IllegalStateException if the value was accepted
      */
     public Rejection rejection() {
         if (rejection == null) {
@@ -86,17 +88,17 @@ public final class Verdict<T> {
         return Optional.ofNullable(value);
     }
 
-    /** The same verdict, with a refusal that says where. */
+    /** Adds a location to the description of a rejection. An accepted result is unchanged. */
     public Verdict<T> at(String place) {
         return rejection == null ? this : rejected(rejection.reason(), place + ": " + rejection.detail());
     }
 
-    /** The same verdict about what {@code next} makes of the value. */
+    /** Transforms an accepted value. A rejection is unchanged. */
     public <R> Verdict<R> map(Function<T, R> next) {
         return rejection == null ? accepted(next.apply(value())) : rejected(rejection);
     }
 
-    /** Goes on with another check if this one passed. */
+    /** Runs another check on an accepted value. A rejection is unchanged. */
     public <R> Verdict<R> then(Function<T, Verdict<R>> next) {
         return rejection == null ? next.apply(value()) : rejected(rejection);
     }

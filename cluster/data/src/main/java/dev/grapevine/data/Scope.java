@@ -2,13 +2,15 @@ package dev.grapevine.data;
 
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.Optional;
 
 /**
- * The peers that share some data: they alone get it, and they alone may write it.
+ * A set of members that replicate data. Only these members receive the data and may write it.
  *
- * @param name as it travels
+ * @param name the name of the scope in messages
  */
+@PublicApi
 public record Scope(String name) {
     private static final String ORGANISATION = "organisation/";
     private static final String CHANNEL = "channel/";
@@ -22,22 +24,22 @@ public record Scope(String name) {
         return new Scope(ORGANISATION + organisation.name());
     }
 
-    /** The peers of a channel, by its policy Readers: Writers are clients, mostly, and no peers. */
+    /** The peers that satisfy a channel's Readers policy. The Writers policy usually admits only clients. */
     public static Scope channel(ChannelId channel) {
         return new Scope(CHANNEL + channel.name());
     }
 
-    /** Members that their programs choose. */
+    /** A group whose members the application selects. */
     public static Scope group(String name) {
         return new Scope(GROUP + name);
     }
 
-    /** The organisation whose members these are; empty if it does not matter. */
+    /** Returns the organisation, if this is the scope of one. */
     public Optional<MspId> organisation() {
         return after(ORGANISATION).map(MspId::new);
     }
 
-    /** The channel whose peers these are; empty if they are not those of a channel. */
+    /** Returns the channel, if this is the scope of one. */
     public Optional<ChannelId> channel() {
         return after(CHANNEL).map(ChannelId::new);
     }

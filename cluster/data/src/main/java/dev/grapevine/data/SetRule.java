@@ -1,11 +1,17 @@
 package dev.grapevine.data;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Instant;
 
-/** Decides about an element that some have added and others removed at the same time. Whoever knows of the other's word overrules it. */
+/**
+ * Resolves a concurrent addition and removal of a set's element. A change replaces the changes that its writer had
+ * already seen.
+ */
+@PublicApi
 public enum SetRule {
-    /** It is there. */
+    /** An addition beats a concurrent removal. */
     ADDITION_WINS {
         @Override
         public boolean contains(Slot slot, Instant now) {
@@ -13,7 +19,7 @@ public enum SetRule {
         }
     },
 
-    /** It is not there. */
+    /** A removal beats a concurrent addition. */
     REMOVAL_WINS {
         @Override
         public boolean contains(Slot slot, Instant now) {
@@ -22,7 +28,7 @@ public enum SetRule {
         }
     },
 
-    /** The later operation counts, by the writers' clocks. */
+    /** The later change wins, by the writers' clocks. */
     LATEST_WINS {
         @Override
         public boolean contains(Slot slot, Instant now) {
@@ -30,10 +36,10 @@ public enum SetRule {
         }
     },
 
-    /** Whoever knows of more changes is right. */
+    /** The writer that has seen more changes wins. */
     MOST_CHANGES(Long.MAX_VALUE),
 
-    /** It is not there, and never will be again: an element is added once and removed once. */
+    /** An element can be added once and removed once, and never returns. */
     ONCE(2),
 
     /** Nothing is ever removed. */
@@ -51,6 +57,7 @@ public enum SetRule {
     }
 
     /** Whether an element is in the set, of which this was said. */
+    @Internal
     public boolean contains(Slot slot, Instant now) {
         return isThere(changes(slot));
     }
@@ -71,6 +78,7 @@ public enum SetRule {
      *
      * @throws IllegalArgumentException if the rule forbids it, saying why
      */
+    @Internal
     public Statement word(boolean added, String collection, String element, Slot said) {
         if (mostChanges == 0) {
             return (added

@@ -3,16 +3,19 @@ package dev.grapevine.node.data;
 import dev.grapevine.data.lease.Holder;
 import dev.grapevine.data.lease.Lease;
 import dev.grapevine.data.lease.Lease.Terms;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Leases on things that only one member of a scope may do at a time. Two never have the same lease, as long as all name the same voters, no
- * voter lies or loses its disk, and clocks run equally fast within a few per cent. While more than half of the voters are out of reach
- * nobody gets one. Safe from any thread.
+ * Grants leases for work that only one member of a scope may do at a time. All methods are thread-safe.
+ *
+ * <p>Two members never hold the same lease, provided that all members name the same voters, no voter lies or loses its
+ * disk, and clock rates differ by at most a few per cent. Taking a lease needs a majority of the voters.
  */
+@PublicApi
 public final class Leases {
     private static final Duration ANY_DURATION = Duration.ofSeconds(1);
 
@@ -25,10 +28,10 @@ public final class Leases {
     }
 
     /**
-     * Tries to get a lease, for five seconds at most. Ask it whether it {@linkplain Lease#holds holds}: it does not if somebody else has it, or
-     * too few voters answer.
+     * Tries for up to five seconds to take a lease. {@link Lease#holds} is false afterwards if another member holds the
+     * lease or too few voters have responded.
      *
-     * @param duration from a second to an hour, after which others can have it if this member dies; until then it is renewed
+     * @param duration the time after this member's death at which the lease expires, from a second to an hour
      */
     public CompletableFuture<Lease> take(String name, Duration duration) {
         return access.runtime()
@@ -38,7 +41,7 @@ public final class Leases {
                         .take(new Terms(access.scope(), name, duration, voters), done::complete));
     }
 
-    /** Finds out who has a lease; empty if nobody has. Fails if too few voters answer. */
+    /** Returns the current holder of a lease, if it has one. The future fails if too few voters respond. */
     public CompletableFuture<Optional<Holder>> holder(String name) {
         Terms terms = new Terms(access.scope(), name, ANY_DURATION, voters);
         return access.runtime()

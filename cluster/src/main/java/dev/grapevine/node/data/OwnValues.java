@@ -5,6 +5,7 @@ import dev.grapevine.data.Entry;
 import dev.grapevine.data.Statement;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** A value of each member of a scope, which nobody else can write or delete. Safe from any thread. */
+/** Holds one value for each member of a scope, which only that member can change. All methods are thread-safe. */
+@PublicApi
 public final class OwnValues {
     private static final String KEY = "";
 
@@ -29,7 +31,7 @@ public final class OwnValues {
         return access.write(Statement.of(collection, KEY, value));
     }
 
-    /** Tells of values that peers set from now on, this one included. */
+    /** Registers a listener for the values that members set, including this member. */
     public Subscription onChange(Executor executor, Consumer<SharedEvents.Event> listener) {
         return access.subscribe(executor, listener, told -> new SharedEvents.News(collection, told));
     }

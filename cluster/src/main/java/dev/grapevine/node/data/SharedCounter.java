@@ -4,13 +4,15 @@ import dev.grapevine.data.CounterShares;
 import dev.grapevine.data.EntryStore;
 import dev.grapevine.data.Slot;
 import dev.grapevine.node.Subscription;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A number to which every member of a scope may add at any time, also while it is cut off; nothing that was added is lost or counted twice.
- * Safe from any thread.
+ * A replicated counter. Every member of a scope may add to it, even during a partition, and each addition counts
+ * exactly once. All methods are thread-safe.
  */
+@PublicApi
 public final class SharedCounter {
     private final DataAccess access;
     private final String collection;
@@ -26,7 +28,7 @@ public final class SharedCounter {
                 CounterShares.addition(held, collection, access.entries().session(), amount));
     }
 
-    /** Tells the sum whenever somebody has added something. */
+    /** Registers a listener that receives the sum after each addition. */
     public Subscription onChange(Executor executor, Consumer<Long> listener) {
         return access.subscribe(executor, listener, told -> new Sums(this, told));
     }
@@ -40,7 +42,7 @@ public final class SharedCounter {
         }
     }
 
-    /** The sum, as far as this peer knows. */
+    /** Returns the sum of the additions that have reached this member. */
     public long get() {
         return CounterShares.total(access.store(), collection, access.now());
     }

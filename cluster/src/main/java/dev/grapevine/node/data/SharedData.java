@@ -5,20 +5,24 @@ import dev.grapevine.data.Scope;
 import dev.grapevine.data.SetRule;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscriptions;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The data that the members of a scope share, without a ledger: every member may write, and all have all of it within moments, also after
- * they were cut off. Of two that write at once one wins, the same one everywhere. Whatever must not depend on that belongs on a ledger.
+ * The replicated data (CRDTs) of a scope. Every member may write it and holds all of it, and members converge after a
+ * partition. Concurrent writes resolve to the same value everywhere. Use a ledger if no write may lose.
  *
- * <p>Reading is local and immediate. A write is done when this peer has taken it, and on its way to the others; it fails with the reason if a
- * limit of the scope forbids it. All methods may be called from any thread.
+ * <p>Reads are local and immediate. A write completes when this member has accepted it, and fails if it exceeds a limit
+ * of the scope. All methods are thread-safe.
  */
+@PublicApi
 public final class SharedData {
     private final DataAccess access;
 
     /** @throws IllegalArgumentException if this peer does not belong to the scope */
+    @Internal
     public SharedData(NodeRuntime<?> runtime, Subscriptions<?> subscriptions, Scope scope) {
         this.access = new DataAccess(scope, runtime, subscriptions);
         access.store();
@@ -29,7 +33,7 @@ public final class SharedData {
         return new SharedMap(access, Reading.MAP.collection(name));
     }
 
-    /** A value of each peer, which nobody else can change. */
+    /** Returns the per-member values of this name. Each member can change only its own value. */
     public OwnValues own(String name) {
         return new OwnValues(access, Reading.OWN.collection(name));
     }
@@ -39,7 +43,7 @@ public final class SharedData {
         return new SharedSet(access, Reading.SET.collection(name), rule);
     }
 
-    /** A number to which everybody may add. */
+    /** A counter to which every member may add. */
     public SharedCounter counter(String name) {
         return new SharedCounter(access, Reading.COUNTER.collection(name));
     }
@@ -49,25 +53,29 @@ public final class SharedData {
         return new SharedEvents(access, Reading.EVENT.collection(name));
     }
 
-    /** Done once this member has caught up with the other members after its start, or has found no member for ten seconds. */
+    /**
+     * Returns a future that completes when this member has caught up after its start, or has found no other member for
+     * ten seconds.
+     */
     public CompletableFuture<Void> complete() {
         return access.runtime()
                 .begin((parts, done) -> access.entries().whenComplete(access.scope(), () -> done.complete(null)));
     }
 
     /**
-     * Leases: what only one member may do at a time.
+     * Returns the leases that a list of voters grants. A majority of the voters must be reachable.
      *
-     * @param voters the names of three or five members of the scope in their certificates, the same at every member. A name of another
-     *     organisation begins with its MSP ID and a slash. More than half of them must be there
+     * @param voters the common names of three or five members of the scope. All members must use the same list. A name
+     *     in another organisation begins with its MSP ID and a slash
      */
     public Leases leases(List<String> voters) {
         return new Leases(access, voters);
     }
 
     /**
-     * Whether this member, among the living ones, is responsible for a name. The answer takes no message; so for some seconds after a
-     * member comes or goes, two members may be responsible, or none. Where that does harm, take a lease.
+     * Returns whether this member is the live member that is responsible for a name. It sends no message, so two
+     * members or none may be responsible for a few seconds after the membership changes. Take a lease if that does
+     * harm.
      */
     public CompletableFuture<Boolean> isResponsible(String something) {
         return access.runtime().ask(parts -> parts.member().data().isResponsible(access.scope(), something));

@@ -7,19 +7,21 @@ import dev.grapevine.data.Slot;
 import dev.grapevine.data.Statement;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Events that every member of a scope may publish. They reach also those who were cut off for less than an event's time to live. A peer that
- * has been started again may be told of an event twice. Safe from any thread.
+ * Events that every member of a scope may publish. They also reach members that were disconnected for less than an
+ * event's TTL. A restarted member may receive an event twice. All methods are thread-safe.
  */
+@PublicApi
 public final class SharedEvents {
     private final DataAccess access;
     private final String collection;
 
-    /** Something that a peer has published. */
+    /** A value with the member that has published it. */
     public record Event(ByteString value, PkiId publisher) {}
 
     SharedEvents(DataAccess access, String collection) {
@@ -28,9 +30,9 @@ public final class SharedEvents {
     }
 
     /**
-     * Tells everybody of an event.
+     * Publishes an event to all members.
      *
-     * @param timeToLive after which nobody is told of it any more
+     * @param timeToLive the time after which the event is no longer delivered
      */
     public Write publish(ByteString value, Duration timeToLive) {
         return access.write(held ->
@@ -42,7 +44,7 @@ public final class SharedEvents {
         return access.write(Statement.of(collection, name, value).withTimeToLive(timeToLive));
     }
 
-    /** Tells of events from now on, our own included. */
+    /** Registers a listener for new events, including those of this member. */
     public Subscription onEvent(Executor executor, Consumer<Event> listener) {
         return access.subscribe(executor, listener, told -> new News(collection, told));
     }

@@ -7,6 +7,7 @@ import dev.grapevine.data.Slot;
 import dev.grapevine.data.Statement;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -15,16 +16,19 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** A map that every member of a scope may change; of a key's values the one written last counts. Safe from any thread. */
+/**
+ * A replicated map that every member of a scope may change. The last write of a key wins. All methods are thread-safe.
+ */
+@PublicApi
 public final class SharedMap {
     private final DataAccess access;
     private final String collection;
 
     /**
-     * A key has another value.
+     * A key has been written or deleted.
      *
-     * @param value empty: it is deleted
-     * @param writer who wrote or deleted it
+     * @param value the new value; empty for a deletion
+     * @param writer the member that has made the change
      */
     public record Change(String key, Optional<ByteString> value, PkiId writer) {}
 
@@ -33,12 +37,12 @@ public final class SharedMap {
         this.collection = collection;
     }
 
-    /** The value of a key, as far as this peer knows. */
+    /** Returns the newest value of a key that has reached this member. */
     public Optional<ByteString> get(String key) {
         return Reading.latest(access.store().get(collection, key), access.now());
     }
 
-    /** All keys that have a value, as they are now. */
+    /** Returns all current entries. */
     public Map<String, ByteString> all() {
         Instant now = access.now();
         Map<String, ByteString> values = new TreeMap<>();
@@ -48,9 +52,7 @@ public final class SharedMap {
         return values;
     }
 
-    /**
-     * Sets a value, which stays until a member changes it, as long as this peer or another one of its organisation is there to renew it.
-     */
+    /** Sets a value without a TTL. It lasts as long as a member of the writer's organisation is alive to renew it. */
     public Write put(String key, ByteString value) {
         return access.write(Statement.of(collection, key, value));
     }
@@ -60,12 +62,12 @@ public final class SharedMap {
         return access.write(Statement.of(collection, key, value).withTimeToLive(timeToLive));
     }
 
-    /** Deletes a key; listeners are told also if it is not there. */
+    /** Deletes a key. Listeners are notified even if the key did not exist. */
     public Write remove(String key) {
         return access.write(Statement.deletion(collection, key));
     }
 
-    /** Tells of values that are written or deleted, by whomever; not of those whose time to live is over. */
+    /** Registers a listener for the writes and deletions of all members. It is not notified when a TTL expires. */
     public Subscription onChange(Executor executor, Consumer<Change> listener) {
         return access.subscribe(executor, listener, told -> new Changes(collection, told));
     }

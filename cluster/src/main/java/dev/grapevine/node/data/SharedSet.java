@@ -4,22 +4,24 @@ import dev.grapevine.data.EntryStore;
 import dev.grapevine.data.SetRule;
 import dev.grapevine.data.Slot;
 import dev.grapevine.node.Subscription;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** A set of texts that every member of a scope may change. Safe from any thread. */
+/** A replicated set of strings that every member of a scope may change. All methods are thread-safe. */
+@PublicApi
 public final class SharedSet {
     private final DataAccess access;
     private final String collection;
     private final SetRule rule;
 
     /**
-     * An element has come or gone.
+     * An element has been added or removed.
      *
-     * @param isThere whether the set contains it now
+     * @param isThere whether the set now contains the element
      */
     public record Change(String element, boolean isThere) {}
 
@@ -46,7 +48,7 @@ public final class SharedSet {
         return rule.contains(access.store().get(collection, element), access.now());
     }
 
-    /** Tells of elements that are added or removed, by whomever. */
+    /** Registers a listener for the additions and removals of all members. */
     public Subscription onChange(Executor executor, Consumer<Change> listener) {
         return access.subscribe(executor, listener, told -> new Changes(access, collection, rule, told));
     }
@@ -62,7 +64,7 @@ public final class SharedSet {
         }
     }
 
-    /** All elements, as they are now. */
+    /** Returns all current elements. */
     public Set<String> all() {
         Instant now = access.now();
         Set<String> elements = new TreeSet<>();

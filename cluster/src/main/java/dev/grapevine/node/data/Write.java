@@ -1,9 +1,14 @@
 package dev.grapevine.node.data;
 
 import dev.grapevine.data.Entry;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.concurrent.CompletableFuture;
 
-/** A change of shared data. Done when this peer has taken it and sends it to the others; fails with the reason if a limit forbids it. */
+/**
+ * A change of replicated data. This future completes when the local member has accepted the change, and fails if the
+ * change exceeds a limit.
+ */
+@PublicApi
 public final class Write extends CompletableFuture<Void> {
     private final DataAccess access;
     private final CompletableFuture<Entry> entry;
@@ -21,10 +26,10 @@ public final class Write extends CompletableFuture<Void> {
     }
 
     /**
-     * Waits until others have it, too; most do after some milliseconds.
+     * Returns a future that completes when enough members have the change, which usually takes milliseconds. It fails
+     * after ten seconds, or if a newer write replaces the change first.
      *
-     * @param peers how many have to have it, this one included
-     * @return fails if fewer have it after ten seconds, or something newer has replaced it meanwhile
+     * @param peers the required number of members, including this member
      */
     public CompletableFuture<Void> heldBy(int peers) {
         return entry.thenCompose(taken -> access.confirm(taken, peers));

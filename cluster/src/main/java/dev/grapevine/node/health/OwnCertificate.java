@@ -1,5 +1,6 @@
 package dev.grapevine.node.health;
 
+import dev.grapevine.proto.api.PublicApi;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,17 +9,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A certificate of this node.
+ * A certificate of this node whose expiry is monitored.
  *
- * @param use what it is for, such as {@code enrollment} or {@code server-tls}
- * @param notAfter when it ends
+ * @param use the certificate's purpose, such as {@code enrollment} or {@code server-tls}
+ * @param notAfter the time at which it expires
  */
+@PublicApi
 public record OwnCertificate(String use, Instant notAfter) {
     private static final Logger LOG = LoggerFactory.getLogger(OwnCertificate.class);
     private static final Duration WEEK = Duration.ofDays(7);
     private static final Duration DAY = Duration.ofDays(1);
 
-    /** A certificate with those of its authorities that are shown with it: of no use once the first of them has ended. */
+    /** Describes a certificate chain, which expires as soon as any of its certificates does. */
     public static OwnCertificate ofChain(String use, List<X509Certificate> chain) {
         return new OwnCertificate(
                 use,

@@ -1,10 +1,13 @@
 package dev.grapevine.node.operations;
 
+import dev.grapevine.proto.api.PublicApi;
+
 /**
- * Something that is not as it should be.
+ * A problem that a health check has found.
  *
- * @param component what it concerns, such as {@code channel lab}
- * @param reason what is wrong with it
- * @param remedy a sentence that says what to do about it
+ * @param component the affected part, such as {@code channel lab}
+ * @param reason a description of the problem
+ * @param remedy a sentence that says how to fix it
  */
+@PublicApi
 public record FailedCheck(String component, String reason, String remedy) {}

@@ -1,11 +1,13 @@
 package dev.grapevine.node.operations;
 
+import dev.grapevine.proto.api.PublicApi;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds out what is wrong with a node or with a part of it. Safe from any thread. */
+/** Checks the health of a node or of one of its parts. An implementation must be thread-safe. */
 @FunctionalInterface
+@PublicApi
 public interface HealthCheck {
-    /** Looks now, without waiting. The result is empty while all is well. */
+    /** Starts the check without blocking. The list is empty if there is no problem. */
     CompletableFuture<List<FailedCheck>> run();
 }

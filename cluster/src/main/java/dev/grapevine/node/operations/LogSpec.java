@@ -1,14 +1,17 @@
 package dev.grapevine.node.operations;
 
-/** The logging backend, as far as its levels can be changed while it runs. Safe from any thread. */
+import dev.grapevine.proto.api.PublicApi;
+
+/** Reads and changes the log levels at run time. An implementation must be thread-safe. */
+@PublicApi
 public interface LogSpec {
-    /** The levels in force, as Fabric writes them: {@code dev.grapevine.comm=debug:info}. */
+    /** Returns the current levels in Fabric's syntax, such as {@code dev.grapevine.comm=debug:info}. */
     String current();
 
     /**
-     * Puts other levels in force.
+     * Replaces the levels.
      *
-     * @throws IllegalArgumentException if this is not such a specification, saying what is wrong; nothing has changed then
+     * @throws IllegalArgumentException if the specification is invalid. The levels are then unchanged
      */
     void activate(String spec);
 }

@@ -4,6 +4,8 @@ import dev.grapevine.comm.grpc.Admission;
 import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.node.server.ListenFailure;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
@@ -20,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves {@link Pages} over HTTP until it is closed. No thread waits for a client: one that
- * does not read its answer is in nobody's way, and gives way to others like whoever is idle.
+ * Serves {@link Pages} over HTTP until it is closed. No thread waits for a client, and a client that does not read its
+ * response is evicted like an idle one.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing can go wrong at a connection's end that matters here
+@PublicApi
 public final class OperationsEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OperationsEndpoint.class);
     private static final int CONNECTIONS = 64;
@@ -70,6 +73,7 @@ public final class OperationsEndpoint implements AutoCloseable {
      * @param tls credentials for HTTPS; empty for plain HTTP, on which every path is open to everybody
      * @throws IOException if the address cannot be bound
      */
+    @Internal
     public static OperationsEndpoint start(InetSocketAddress address, Optional<OperationsTls> tls, Pages pages)
             throws IOException {
         OperationsEndpoint endpoint = new OperationsEndpoint(address, tls, pages);
@@ -86,7 +90,7 @@ public final class OperationsEndpoint implements AutoCloseable {
         client.closeFuture().addListener(closed -> end.cancel(false));
     }
 
-    /** Where it listens; the port is the real one also if 0 was asked for. */
+    /** Returns the bound address. The operating system has chosen its port if the configured port is 0. */
     public InetSocketAddress address() {
         return (InetSocketAddress) server.localAddress();
     }

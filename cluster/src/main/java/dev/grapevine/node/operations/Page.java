@@ -1,17 +1,20 @@
 package dev.grapevine.node.operations;
 
-/** Answers requests for one path of the operations endpoint. Safe from any thread. */
+import dev.grapevine.proto.api.PublicApi;
+
+/** Handles the requests for one path of the operations endpoint. An implementation must be thread-safe. */
 @FunctionalInterface
+@PublicApi
 public interface Page {
     /**
-     * Answers one request.
+     * Handles one request.
      *
-     * @param method of HTTP, such as {@code GET}
-     * @param body at most 64 KiB, empty if there was none
+     * @param method the HTTP method, such as {@code GET}
+     * @param body the request's body, which has at most 64 KiB and may be empty
      */
     Reply answer(String method, byte[] body);
 
-    /** The same page, for requests that only read. */
+    /** Returns a page that accepts only the requests that read. */
     default Page readOnly() {
         return (method, body) ->
                 method.equals("GET") ? answer(method, body) : Reply.json(405, "error", "only GET is allowed here");

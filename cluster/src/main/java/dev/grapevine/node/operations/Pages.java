@@ -2,6 +2,7 @@ package dev.grapevine.node.operations;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
 import java.util.Map;
@@ -9,9 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The pages of the operations endpoint by path. A module or a program that embeds a node adds pages of its own; the words of the usual ones
- * are Fabric's, where monitoring may look at them. Safe from any thread.
+ * The routes of the operations endpoint, to which an application may add its own. The built-in routes respond as
+ * Fabric's do. All methods are thread-safe.
  */
+@PublicApi
 public final class Pages {
     private record Entry(Page page, boolean guarded) {}
 

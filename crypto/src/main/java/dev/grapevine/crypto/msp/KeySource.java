@@ -5,12 +5,15 @@ import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.PayloadSigner;
 import dev.grapevine.proto.RefusedException;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.util.Optional;
 
-/** The place that holds the private key of an enrollment certificate: files, or a PKCS#11 token ({@code Pkcs11Settings}). */
+/** The location of an enrollment certificate's private key: files, or a PKCS#11 token ({@code Pkcs11Settings}). */
+@PublicApi
 public interface KeySource {
     /** The directory {@code keystore} of the MSP directory. */
     KeySource MSP_DIRECTORY = new KeyFiles(Optional.empty());
@@ -21,6 +24,7 @@ public interface KeySource {
      * @throws RefusedException if the MSP directory lacks the key
      * @throws IllegalArgumentException if another place cannot be used, saying why
      */
+    @Internal
     PayloadSigner signerOf(PublicKey key, Path mspDirectory, SignatureProvider provider, HashFamily hashes)
             throws RefusedException;
 

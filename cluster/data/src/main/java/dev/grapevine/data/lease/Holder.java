@@ -2,6 +2,7 @@ package dev.grapevine.data.lease;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.extension.DataLease;
 import java.util.Collection;
 import java.util.List;
@@ -10,10 +11,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The peer that has a lease.
+ * The member that holds a lease.
  *
- * @param token see {@link Lease#token}
+ * @param token the {@linkplain Lease#token fencing token}
  */
+@PublicApi
 public record Holder(PkiId peer, long token) {
     /** The peer to which more than half of the voters have given their word, if they have all given it to one. */
     static Optional<Holder> of(Collection<DataLease> refusals, int voters) {

@@ -2,6 +2,8 @@ package dev.grapevine.data.lease;
 
 import dev.grapevine.data.Scope;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
@@ -14,9 +16,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The right to do something that only one peer may do at a time; see {@link #holds}. Renewed until it is closed or lost. What is public may be
- * called from any thread.
+ * The right to do work that only one member may do at a time. The lease is renewed until it is closed or lost. Its
+ * public methods are thread-safe.
  */
+@PublicApi
 public final class Lease implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final Duration LONGEST_TRY = Duration.ofSeconds(4);
@@ -34,6 +37,7 @@ public final class Lease implements AutoCloseable {
      * @param duration for which it is held when this peer dies
      * @param voters the names of the peers that vote about it, the same for all who want it
      */
+    @Internal
     public record Terms(Scope scope, String name, Duration duration, List<String> voters) {}
 
     private final Terms terms;
@@ -83,16 +87,17 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Whether this peer has the lease now, and nobody else. It may end at any time: ask before each step, and give {@link #token} to whatever
-     * can compare tokens.
+     * Returns whether this member holds the lease now. The lease can be lost at any time, so check before each step,
+     * and pass the {@link #token} to any storage that can compare tokens.
      */
     public boolean holds() {
         return held.covers(scheduler.nanoTime(), scheduler.wallTime());
     }
 
     /**
-     * The fencing token: a number larger than those of all earlier holders. A storage that refuses a token smaller than one it has seen is
-     * safe from a holder that goes on without the lease, as after a long pause. 0 if this peer never had the lease.
+     * Returns the fencing token, which is larger than those of all earlier holders, or 0 if this member never held the
+     * lease. A storage that refuses tokens below the largest it has seen is safe from a holder that continues after a
+     * long pause.
      */
     public long token() {
         return held.token;
@@ -109,6 +114,7 @@ public final class Lease implements AutoCloseable {
     }
 
     /** The number by which voters know it; see {@link Leasing#resume}. */
+    @Internal
     public long claimNumber() {
         return question.getClaim();
     }
@@ -117,17 +123,19 @@ public final class Lease implements AutoCloseable {
      * Lends it to something outside of this process, which may go on when this peer stops or {@linkplain #leave leaves} the lease: then nobody else has it
      * before its time is over.
      */
+    @Internal
     public void lend() {
         lent = true;
     }
 
     /** Renews it no more, without giving it back if it is {@linkplain #lend lent}. */
+    @Internal
     public void leave() {
         held = new Held(0, Instant.MIN, held.token, Duration.ZERO);
         scheduler.execute(this::end);
     }
 
-    /** Gives the lease back, so that another peer can have it at once. */
+    /** Releases the lease, so that another member can take it at once. */
     @Override
     public void close() {
         lent = false;

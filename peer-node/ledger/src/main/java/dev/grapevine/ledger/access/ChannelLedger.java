@@ -17,6 +17,8 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,14 +29,14 @@ import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
- * The ledger of one channel, to be read by programs: its keys, its transactions, and what comes.
+ * Reads the ledger of one channel: its world state, transactions and events. All methods are thread-safe.
  *
- * <p>Questions never wait; they return futures. Those about keys are answered from the state after the last block. Questions fail with an
- * {@link IllegalStateException} that names the cause if this peer has no such state: the channel needs a validation that this peer lacks, or
- * the state is being computed from stored blocks.
+ * <p>Queries return futures and never block. They read keys from the state after the last block. They fail with an
+ * {@link IllegalStateException} that names the cause if the peer has no such state, because it cannot validate the
+ * channel or is rebuilding the state.
  *
- * <p>Streams begin at any place of the chain and go on with what is committed later. They deliver in order, leave nothing out, and read
- * no faster than their subscriber asks for more. A {@link Checkpoint} takes a program on where it ended:
+ * <p>A stream begins at any position of the chain and continues with later commits. It delivers every element in order,
+ * and reads no faster than its subscriber requests. A {@link Checkpoint} lets an application resume where it stopped:
  *
  * <pre>{@code
  * Checkpoint checkpoint = Checkpoint.open(Path.of("assets.checkpoint"), Height.ofBlock(0));
@@ -58,12 +60,10 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * });
  * }</pre>
  *
- * <p>Subscribers run on the executor that the stream was asked for with, one call at a time. Callers' code may block there without holding up
- * the node. The
- * blocks are read there as well, so it must not be one that runs tasks at once on the calling thread.
- *
- * <p>Safe from any thread.
+ * <p>A subscriber runs on its stream's executor, one call at a time, and may block there without delaying the peer.
+ * That executor also reads the blocks, so it must not run tasks on the calling thread.
  */
+@PublicApi
 public final class ChannelLedger {
     /** No result is added to a page of this size. */
     static final long PAGE_BYTES = 2 << 20;
@@ -73,18 +73,19 @@ public final class ChannelLedger {
     private final TransactionWatch watch;
 
     /** @param readers where questions are answered; they wait for the disk */
+    @Internal
     public ChannelLedger(RocksLedger ledger, Executor readers) {
         this.ledger = ledger;
         this.readers = readers;
         this.watch = new TransactionWatch(ledger);
     }
 
-    /** Number of blocks. */
+    /** Returns the number of blocks in the chain. */
     public long height() {
         return ledger.chain().height();
     }
 
-    /** A key of a chaincode as it is now; empty if there is none. */
+    /** Reads the current value of a public key. The result is empty if the key does not exist. */
     public CompletableFuture<Optional<KeyValue>> get(String chaincode, String key) {
         return ask(() -> ledger.currentState()
                 .get(Space.ofPublic(chaincode), ByteString.copyFromUtf8(key))
@@ -92,11 +93,11 @@ public final class ChannelLedger {
     }
 
     /**
-     * Consecutive keys of a chaincode, in the order of their UTF-8 bytes.
+     * Reads consecutive keys of a chaincode, in the order of their UTF-8 bytes.
      *
-     * @param start the first key; empty for the first of all
-     * @param end the key before which to stop; empty for no end
-     * @param limit most keys that are wanted at once. To read on, begin with the last key followed by {@code "\0"}
+     * @param start the first key, or an empty string to start at the beginning
+     * @param end the key before which the range ends, or an empty string for an open end
+     * @param limit the maximum number of keys. To continue, start at the last key followed by {@code "\0"}
      */
     public CompletableFuture<List<KeyValue>> range(String chaincode, String start, String end, int limit) {
         return ask(() -> ledger
@@ -116,9 +117,10 @@ public final class ChannelLedger {
     }
 
     /**
-     * A key of a collection as it is now; empty if there is none. The read waits up to two seconds for a value that is being pulled. If this peer
-     * lacks the value, the future fails with an {@link IllegalStateException} in Fabric's words, "private data matching public hash version is
-     * not available".
+     * Reads the current value of a private key. The result is empty if the key does not exist. The read waits up to two
+     * seconds for a value that is being pulled. If this peer lacks the value, the future fails with an
+     * {@link IllegalStateException} that has Fabric's message, "private data matching public hash version is not
+     * available".
      */
     public CompletableFuture<Optional<PrivateKeyValue>> getPrivate(String chaincode, String collection, String key) {
         Space space = space(chaincode, collection);
@@ -134,16 +136,16 @@ public final class ChannelLedger {
     }
 
     /**
-     * Consecutive keys of a collection, as {@link #range} gives public ones. Keys whose values this peer lacks are left out, since it knows only
-     * their hashes. While a write set has been missing for less than {@code pullRetryThreshold}, the future fails instead, in the words of
-     * {@link #getPrivate}.
+     * Reads consecutive keys of a collection, as {@link #range} reads public keys. It omits keys whose values this peer
+     * lacks, because the peer knows only their hashes. While a write set has been missing for less than
+     * {@code pullRetryThreshold}, the future fails as that of {@link #getPrivate} does.
      */
     public CompletableFuture<List<PrivateKeyValue>> rangePrivate(
             String chaincode, String collection, String start, String end, int limit) {
         return rangePrivate(chaincode, collection, start, end, limit, Long.MAX_VALUE);
     }
 
-    /** The same with a limit of size: no key is added once the keys and values have {@code maxBytes}. */
+    /** Reads consecutive keys of a collection, and also stops once the keys and values reach {@code maxBytes}. */
     public CompletableFuture<List<PrivateKeyValue>> rangePrivate(
             String chaincode, String collection, String start, String end, int limit, long maxBytes) {
         Space space = space(chaincode, collection);
@@ -161,12 +163,14 @@ public final class ChannelLedger {
     }
 
     /**
-     * A page of a rich query over the keys of a chaincode, as chaincode gets it. A page also ends once its results have 2 MiB. The future fails
-     * with an {@link IllegalArgumentException} if the query is invalid, and with an {@link IllegalStateException} unless the peer's state
-     * database is CouchDB. A query without an index reads all keys; complete or cancel the future to stop it.
+     * Runs a rich query over a chaincode's keys, and returns one page as chaincode would receive it. A page also ends
+     * once its results reach 2 MiB. A query without an index reads all keys; complete or cancel the future to stop it.
      *
-     * @param query in CouchDB's Mango language, such as {@code {"selector": {"owner": "tom"}}}
-     * @param bookmark that of the page before; empty for the first page
+     * <p>The future fails with an {@link IllegalArgumentException} if the query is invalid, and with an
+     * {@link IllegalStateException} unless the peer's state database is CouchDB.
+     *
+     * @param query a query in CouchDB's Mango language, such as {@code {"selector": {"owner": "tom"}}}
+     * @param bookmark the previous page's bookmark, or an empty string for the first page
      */
     public CompletableFuture<QueryPage<KeyValue>> query(String chaincode, String query, int pageSize, String bookmark) {
         return MomentTask.start(
@@ -175,7 +179,7 @@ public final class ChannelLedger {
                 new PageRead<>(Space.ofPublic(chaincode), query, pageSize, bookmark, KeyValue::new));
     }
 
-    /** As {@link #query}, over the values of a collection that this peer has. */
+    /** Runs a {@linkplain #query rich query} over the values that this peer has of a collection. */
     public CompletableFuture<QueryPage<PrivateKeyValue>> queryPrivate(
             String chaincode, String collection, String query, int pageSize, String bookmark) {
         Space space = space(chaincode, collection);
@@ -202,10 +206,10 @@ public final class ChannelLedger {
     }
 
     /**
-     * Tells of private data that makes values readable after its block was committed, from now on.
+     * Registers a listener for private values that become readable after their block was committed.
      *
-     * @param executor where the listener runs; it must not run tasks on the calling thread
-     * @return ends the subscription
+     * @param executor runs the listener, and must not run tasks on the calling thread
+     * @return a task that ends the subscription
      */
     public Runnable onLatePrivateData(Executor executor, Consumer<LatePrivateData> listener) {
         PrivateDataListener adapter = new PrivateDataListener() {
@@ -225,16 +229,16 @@ public final class ChannelLedger {
     }
 
     /**
-     * The changes that valid transactions have made to a key, the newest first.
+     * Reads the changes that valid transactions have made to a key, newest first.
      *
-     * @param limit most changes that are wanted
+     * @param limit the maximum number of changes
      */
     public CompletableFuture<List<KeyModification>> history(String chaincode, String key, int limit) {
         return ask(() -> ledger.currentState()
                 .history(ByteString.copyFromUtf8(chaincode), ByteString.copyFromUtf8(key), limit, Long.MAX_VALUE));
     }
 
-    /** A block; empty if there is none of that number yet, or if it lies before the first stored block. */
+    /** Reads a block. The result is empty if the block is not committed yet, or precedes the first stored block. */
     public CompletableFuture<Optional<CommittedBlock>> block(long number) {
         return askForBlock(() -> ledger.chain().block(number).map(stored -> {
             try {
@@ -250,7 +254,7 @@ public final class ChannelLedger {
         return MemoryShortException.retrying(() -> ask(read));
     }
 
-    /** The first transaction with this id; empty if there is none. */
+    /** Reads the first transaction with this ID. The result is empty if there is none. */
     public CompletableFuture<Optional<CommittedTransaction>> transaction(String id) {
         return askForBlock(() -> ledger.chain()
                 .transaction(id)
@@ -261,10 +265,11 @@ public final class ChannelLedger {
     }
 
     /**
-     * The fate of a transaction, once it is committed: at once, if it is there already.
+     * Returns a transaction's status as soon as the transaction is committed.
      *
-     * @return never done if the transaction never comes: give up with {@link CompletableFuture#orTimeout}. Fails if the peer stops,
-     *     leaves the channel, or no longer validates it, or if the transaction came before the snapshot that the ledger begins with
+     * @return a future without a timeout of its own, so use {@link CompletableFuture#orTimeout}. It fails if the peer
+     *     stops, leaves the channel or no longer validates it, or if the transaction precedes the snapshot with which
+     *     the ledger begins
      */
     public CompletableFuture<TransactionStatus> committed(String id) {
         CompletableFuture<TransactionStatus> status = watch.await(id);
@@ -291,28 +296,28 @@ public final class ChannelLedger {
     }
 
     /**
-     * The blocks from some place on. One that lies partly before it is left out.
+     * Streams the blocks that begin at or after a position.
      *
-     * @param executor where the subscribers run
+     * @param executor runs the subscribers
      */
     public Flow.Publisher<CommittedBlock> blocks(Height from, Executor executor) {
         return new LedgerStream<>(ledger, from, (block, first) -> first == 0 ? List.of(block) : List.of(), executor);
     }
 
     /**
-     * The transactions from some place on, invalid ones and configurations included.
+     * Streams the transactions from a position on, including invalid transactions and configuration updates.
      *
-     * @param executor where the subscribers run
+     * @param executor runs the subscribers
      */
     public Flow.Publisher<CommittedTransaction> transactions(Height from, Executor executor) {
         return new LedgerStream<>(ledger, from, CommittedBlock::from, executor);
     }
 
     /**
-     * The events of a chaincode from some place on, those of valid transactions only. Ends with an error at the first block that this
-     * peer cannot validate.
+     * Streams the events that a chaincode has set in valid transactions, from a position on. The stream fails at the
+     * first block that this peer cannot validate.
      *
-     * @param executor where the subscribers run
+     * @param executor runs the subscribers
      */
     public Flow.Publisher<ChaincodeEvent> events(String chaincode, Height from, Executor executor) {
         return new LedgerStream<>(

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.access;
 
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -11,12 +12,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Remembers in a file how far a program has dealt with a stream. Use one for each stream, and acknowledge on one thread at a
- * time, such as that on which a subscriber is called.
+ * Stores in a file how far an application has processed a stream. Use one checkpoint for each stream, and acknowledge
+ * on one thread at a time, for example in the subscriber.
  *
- * <p>The file holds block and position of the next element as text, such as {@code 17:0}. A program that writes to a database may
- * rather keep {@link Committed#next} there, in the transaction with which it stores the rest: then both are right after any crash.
+ * <p>The file holds the next element's position as text, such as {@code 17:0}. An application that writes to a database
+ * can instead store {@link Committed#next} in the same database transaction, so that both agree after a crash.
  */
+@PublicApi
 public final class Checkpoint {
     private final Path file;
     private volatile Height next;
@@ -27,11 +29,11 @@ public final class Checkpoint {
     }
 
     /**
-     * Goes on with the file that an earlier run has left.
+     * Opens the checkpoint of an earlier run, or begins a new one.
      *
-     * @param first where a program begins that has none yet; {@link Height#ofBlock} of 0 for the whole chain
+     * @param first the start if the file does not exist; {@code Height.ofBlock(0)} selects the whole chain
      * @throws UncheckedIOException if the file cannot be read
-     * @throws IllegalArgumentException if it holds something else
+     * @throws IllegalArgumentException if the file does not hold a position
      */
     public static Checkpoint open(Path file, Height first) {
         try {
@@ -43,14 +45,14 @@ public final class Checkpoint {
         }
     }
 
-    /** Where the stream is to go on. */
+    /** Returns the position at which the stream resumes. */
     public Height next() {
         return next;
     }
 
     /**
-     * Notes that an element has been dealt with, and all before it. This waits for the disk: with many small elements acknowledge every
-     * hundredth, say, and expect those behind the last one again after a crash.
+     * Records that an element and all earlier ones have been processed. This syncs the file, so an application with
+     * many small elements may acknowledge only every hundredth. Later elements are then repeated after a crash.
      *
      * @throws UncheckedIOException if the file cannot be written
      */

@@ -4,20 +4,22 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
- * A block of a channel.
+ * A committed block of a channel.
  *
- * @param number from 0, the genesis block
- * @param hash of its header; the next block names it
- * @param commitHash stands for all codes and writes up to this block, so that peers can be compared by it; empty in block 0 and in a
- *     channel that this peer cannot validate
- * @param transactions in their order, invalid ones included
+ * @param number the block's number; the genesis block has 0
+ * @param hash the hash of the header, which the next block contains
+ * @param commitHash a hash of all validation codes and writes up to this block, by which peers can be compared. It is
+ *     empty in block 0, and in a channel that this peer cannot validate
+ * @param transactions all transactions in their order, including invalid ones
  */
+@PublicApi
 public record CommittedBlock(
         long number, ByteString hash, ByteString commitHash, List<CommittedTransaction> transactions)
         implements Committed {
@@ -46,9 +48,9 @@ public record CommittedBlock(
     }
 
     /**
-     * The events of the valid transactions from a position on.
+     * Returns the events of the valid transactions, from the index {@code first} on.
      *
-     * @throws IllegalStateException if this peer does not validate the channel, so that it cannot tell which those are
+     * @throws IllegalStateException if this peer does not validate the channel
      */
     public List<ChaincodeEvent> events(int first) {
         return from(first).stream()

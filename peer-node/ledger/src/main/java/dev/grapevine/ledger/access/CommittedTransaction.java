@@ -2,27 +2,29 @@ package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
- * A transaction of a block. Blocks hold invalid transactions too: only a transaction with the code VALID has made the writes that it lists.
- * The missing parts of a malformed transaction are empty here.
+ * A transaction of a block. Blocks also hold invalid transactions, whose writes have not been applied. The missing
+ * parts of a malformed transaction are empty.
  *
- * @param place its block and its position there
- * @param id its id; empty if it has none
- * @param code this peer's verdict; NOT_VALIDATED in a channel that the peer cannot validate
- * @param timestamp when it was made, as its creator says
- * @param creator the client that submitted it
- * @param chaincode the chaincode that was invoked; empty for a configuration of the channel
- * @param arguments what it was invoked with, often the name of a function first
- * @param reads the public keys that it read one by one; results of range queries are not listed
- * @param writes the public keys that it wrote, of whatever chaincode
- * @param event what the chaincode tells the world
- * @param envelope the serialised common.Envelope, for all that is not here
+ * @param place the block number, and the index in that block
+ * @param id the transaction ID
+ * @param code the validation code, or NOT_VALIDATED in a channel that this peer cannot validate
+ * @param timestamp the time of creation that the client claims
+ * @param creator the client that submitted the transaction
+ * @param chaincode the invoked chaincode, or an empty string for a configuration update
+ * @param arguments the arguments of the invocation, usually beginning with a function name
+ * @param reads the public keys that were read, without the results of range queries
+ * @param writes the public keys that were written, in any chaincode
+ * @param event the event that the chaincode has set
+ * @param envelope the whole transaction as a serialised {@code common.Envelope}
  */
+@PublicApi
 public record CommittedTransaction(
         Height place,
         String id,
@@ -38,10 +40,10 @@ public record CommittedTransaction(
         implements Committed {
 
     /**
-     * A member of an organisation.
+     * The identity of a client.
      *
-     * @param organisation its MSP ID
-     * @param certificate in PEM
+     * @param organisation the MSP ID
+     * @param certificate the certificate in PEM format
      */
     public record Creator(String organisation, String certificate) {}
 

@@ -1,11 +1,13 @@
 package dev.grapevine.ledger.access;
 
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.Optional;
 
 /**
- * A public key that a transaction read.
+ * A public key that a transaction has read.
  *
- * @param version the place of the transaction that had written it last; empty if there was no such key
+ * @param version the position of the key's last writer at that time; empty if the key did not exist
  */
+@PublicApi
 public record KeyRead(String chaincode, String key, Optional<Height> version) {}

@@ -2,11 +2,13 @@ package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.api.PublicApi;
 
 /**
- * A public key of a chaincode as it is now.
+ * A public key with its current value.
  *
- * @param value never empty
- * @param version the place of the transaction that wrote it last
+ * @param value the value, which is never empty
+ * @param version the position of the transaction that last wrote the key
  */
+@PublicApi
 public record KeyValue(String key, ByteString value, Height version) {}

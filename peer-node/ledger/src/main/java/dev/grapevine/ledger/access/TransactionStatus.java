@@ -1,12 +1,14 @@
 package dev.grapevine.ledger.access;
 
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.api.PublicApi;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
  * The status of a committed transaction.
  *
- * @param place its block and its position there
- * @param code VALID if it has changed the state, else why not; NOT_VALIDATED in a channel that this peer cannot validate
+ * @param place the block number, and the index in that block
+ * @param code the validation code, or NOT_VALIDATED in a channel that this peer cannot validate
  */
+@PublicApi
 public record TransactionStatus(Height place, TxValidationCode code) {}

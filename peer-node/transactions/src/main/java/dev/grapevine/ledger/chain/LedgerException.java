@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.chain;
 
+import dev.grapevine.proto.api.PublicApi;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The disk has failed, or a ledger's files are damaged. The message names the remedy, without which the channel cannot go on.
- */
+/** The disk has failed, or a ledger's files are damaged. The message names the remedy that the channel needs. */
+@PublicApi
 public final class LedgerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -21,7 +21,7 @@ public final class LedgerException extends RuntimeException {
         this.damage = damage;
     }
 
-    /** The damage that was found in the ledger's files, without the remedy; empty if the failure has another cause, such as a full disk. */
+    /** Describes the damage without the remedy. The result is empty for another cause, such as a full disk. */
     public Optional<String> damage() {
         return Optional.ofNullable(damage);
     }

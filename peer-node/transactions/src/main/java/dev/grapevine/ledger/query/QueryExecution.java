@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.query;
 
+import dev.grapevine.proto.api.PublicApi;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param betterIndex the definition of an index with which the query would read fewer documents
  * @param ignoresUseIndex whether the query names an index that does not exist or cannot serve it
  */
+@PublicApi
 public record QueryExecution(
         String index,
         Access access,

@@ -1,28 +1,33 @@
 package dev.grapevine.ledger.state;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.api.PublicApi;
 
 /**
- * A version of the world state: the place of the transaction that made it.
+ * The position of a transaction in the chain. It is also the version of each key that the transaction writes.
  *
- * @param block its block's number, unsigned
- * @param transaction its position in the block, from 0
+ * @param block the block number, which is unsigned
+ * @param transaction the index in the block, from 0
  */
+@PublicApi
 public record Height(long block, long transaction) implements Comparable<Height> {
     /** Most bytes that {@link #toBytes} gives. */
     private static final int MAX_SIZE = 2 * (1 + Long.BYTES);
 
-    /** The place of a block's first transaction. */
+    /** Returns the position of a block's first transaction. */
     public static Height ofBlock(long number) {
         return new Height(number, 0);
     }
 
-    /** The place behind this one in the same block. */
+    /** Returns the next position in the same block. */
     public Height next() {
         return new Height(block, transaction + 1);
     }
 
-    /** Fabric's form, whose bytes sort as the heights do: each number as its length in bytes and these bytes, without leading zeros. */
+    /**
+     * Returns Fabric's encoding, which sorts as the positions do. Each number is written as its length and its bytes,
+     * without leading zeros.
+     */
     public ByteString toBytes() {
         byte[] bytes = new byte[MAX_SIZE];
         int end = write(transaction, bytes, write(block, bytes, 0));
@@ -87,7 +92,7 @@ public record Height(long block, long transaction) implements Comparable<Height>
         return blocks == 0 ? Long.compareUnsigned(transaction, other.transaction) : blocks;
     }
 
-    /** Block and transaction in decimal. */
+    /** Returns the block number and the index in decimal, such as {@code 17:0}. */
     @Override
     public String toString() {
         return Long.toUnsignedString(block) + ":" + Long.toUnsignedString(transaction);

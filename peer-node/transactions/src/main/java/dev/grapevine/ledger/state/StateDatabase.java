@@ -1,6 +1,12 @@
 package dev.grapevine.ledger.state;
 
-/** The database that the peers of a channel keep the world state in. The choice shows in the verdicts, because CouchDB cannot store everything. */
+import dev.grapevine.proto.api.PublicApi;
+
+/**
+ * The kind of state database that a channel's peers use. It affects validation codes, because CouchDB cannot store
+ * every key and value.
+ */
+@PublicApi
 public enum StateDatabase {
     LEVELDB,
     COUCHDB
