@@ -1,5 +1,7 @@
 package dev.grapevine.channel;
 
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_BLOCKS_RECEIVED;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.channel.spread.BlockName;
 import dev.grapevine.channel.spread.BlockSpread;
@@ -167,8 +169,8 @@ final class BlockIntake {
             ports.drop("duplicate-block");
             return;
         }
-        ports.meters()
-                .counter("gossip_blocks_received", "way", claim.pushed() ? "push" : "pull")
+        GOSSIP_BLOCKS_RECEIVED
+                .in(ports.meters(), claim.pushed() ? "push" : "pull")
                 .increment();
         if (view.isSpreading()) {
             spread.verified(claim.name(), kept.size(), claim.from().pkiId(), route(claim), claim.pushed());

@@ -1,5 +1,7 @@
 package dev.grapevine.channel;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_MEMBERSHIP_TOTAL_PEERS_KNOWN;
+
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -22,7 +24,7 @@ final class MembershipTracker {
 
     MembershipTracker(ChannelId channel, Meters meters) {
         this.channel = channel;
-        this.known = meters.gauge("gossip_membership_total_peers_known", "channel", channel.name());
+        this.known = GOSSIP_MEMBERSHIP_TOTAL_PEERS_KNOWN.in(meters, channel.name());
     }
 
     /** We have left the channel: the others have not gone, but they are none of our business. */

@@ -1,5 +1,7 @@
 package dev.grapevine.channel;
 
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_MISSED_BLOCKS_SENT;
+
 import dev.grapevine.channel.store.BlockStore;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
@@ -116,7 +118,7 @@ final class MissedBlocks {
                 }))
                 .ifPresent(sent -> {
                     sentBelow.put(peer, sent + 1);
-                    ports.meters().counter("gossip_missed_blocks_sent").increment();
+                    GOSSIP_MISSED_BLOCKS_SENT.in(ports.meters()).increment();
                 });
     }
 

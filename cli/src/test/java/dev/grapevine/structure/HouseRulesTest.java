@@ -1,7 +1,11 @@
 package dev.grapevine.structure;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -9,13 +13,19 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.metrics.Metric;
+import dev.grapevine.proto.metrics.MetricCatalogue;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -175,6 +185,39 @@ class HouseRulesTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.grpc..", "java.net..", "java.nio.file..")
                 .check(classes);
+    }
+
+    @Test
+    void metricsAreReportedThroughTheirDeclarations() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(Metric.class)
+                .and()
+                .doNotImplement(Meters.class)
+                .should()
+                .accessTargetWhere(
+                        targetOwner(assignableTo(Meters.class)).and(target(nameMatching("counter|gauge|histogram"))))
+                .check(classes);
+    }
+
+    @Test
+    void everyDeclaredMetricIsUsedAndInTheCatalogue() {
+        List<JavaField> declarations = classes.stream()
+                .flatMap(type -> type.getFields().stream())
+                .filter(field -> field.getRawType().isEquivalentTo(Metric.class))
+                .filter(field -> field.getModifiers().contains(JavaModifier.STATIC))
+                .toList();
+
+        assertThat(declarations)
+                .filteredOn(field -> field.getAccessesToSelf().stream()
+                        .allMatch(access -> access.getOriginOwner().equals(field.getOwner())))
+                .as("unused metrics")
+                .isEmpty();
+        assertThat(MetricCatalogue.SECTIONS.stream()
+                        .flatMap(section -> section.metrics().stream())
+                        .map(metric -> metric.name().toUpperCase(Locale.ROOT)))
+                .containsExactlyInAnyOrderElementsOf(
+                        declarations.stream().map(JavaField::getName).toList());
     }
 
     @Test

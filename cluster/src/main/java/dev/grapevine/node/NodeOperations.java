@@ -53,8 +53,7 @@ public final class NodeOperations {
                 version,
                 meters,
                 logging,
-                pages -> pages.addCheck("/healthz", new LastingFailures(node::liveness, System::nanoTime))
-                        .addCheck("/readyz", node::health));
+                pages -> pages.addCheck("/healthz", new LastingFailures(node::liveness, System::nanoTime)));
     }
 
     private static Optional<OperationsEndpoint> start(

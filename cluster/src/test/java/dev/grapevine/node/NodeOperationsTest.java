@@ -42,6 +42,7 @@ class NodeOperationsTest {
                 endpoint.pages().add("/tides", (method, body) -> Reply.json(200, "tide", "high"));
 
                 assertThat(body(endpoint, "/livez")).contains("\"OK\"");
+                assertThat(body(endpoint, "/readyz")).contains("\"OK\"");
                 assertThat(body(endpoint, "/healthz")).contains("\"OK\"");
                 assertThat(body(endpoint, "/tides")).contains("high");
                 assertThat(body(endpoint, "/metrics"))

@@ -1,5 +1,12 @@
 package dev.grapevine.comm;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_COMM_DROPPED;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_COMM_MESSAGES_RECEIVED;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_COMM_MESSAGES_SENT;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_COMM_OVERFLOW_COUNT;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_COMM_SAVED_BYTES;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_COMM_STREAMS;
+
 import dev.grapevine.proto.Meters;
 
 /** The counters of this module, under Fabric's names; {@code gossip_comm_dropped}, {@code gossip_comm_saved_bytes} and {@code gossip_comm_streams} are ours. */
@@ -14,11 +21,11 @@ final class CommCounters {
 
     CommCounters(Meters meters) {
         this.meters = meters;
-        this.sent = meters.counter("gossip_comm_messages_sent");
-        this.saved = meters.counter("gossip_comm_saved_bytes");
-        this.received = meters.counter("gossip_comm_messages_received");
-        this.overflow = meters.counter("gossip_comm_overflow_count");
-        this.streams = meters.gauge("gossip_comm_streams");
+        this.sent = GOSSIP_COMM_MESSAGES_SENT.in(meters);
+        this.saved = GOSSIP_COMM_SAVED_BYTES.in(meters);
+        this.received = GOSSIP_COMM_MESSAGES_RECEIVED.in(meters);
+        this.overflow = GOSSIP_COMM_OVERFLOW_COUNT.in(meters);
+        this.streams = GOSSIP_COMM_STREAMS.in(meters);
     }
 
     void opened() {
@@ -48,7 +55,7 @@ final class CommCounters {
 
     /** Counts a message that is never sent, and tells its sender if the sender waits for the outcome. */
     void dropped(Outgoing outgoing, String reason) {
-        meters.counter("gossip_comm_dropped", "reason", reason).increment();
+        GOSSIP_COMM_DROPPED.in(meters, reason).increment();
         outgoing.dropped().accept(reason);
     }
 }

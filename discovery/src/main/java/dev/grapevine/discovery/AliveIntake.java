@@ -1,5 +1,7 @@
 package dev.grapevine.discovery;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DISCOVERY_DUPLICATES;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.proto.Meters;
@@ -39,7 +41,7 @@ final class AliveIntake {
         this.failures = failures;
         this.verifier = verifier;
         this.spread = spread;
-        this.duplicates = ports.meters().counter("gossip_discovery_duplicates");
+        this.duplicates = GOSSIP_DISCOVERY_DUPLICATES.in(ports.meters());
     }
 
     /** A peer that the program does not want is no member. */

@@ -1,5 +1,7 @@
 package dev.grapevine.discovery;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DISCOVERY_MEMBERS;
+
 import dev.grapevine.discovery.KnownPeer.Presence;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Meters;
@@ -55,8 +57,8 @@ final class MembershipTable {
         this.probes = probes;
         this.living = new LivingMembers(member -> probes && member.isExtended());
         this.listener = listener;
-        this.aliveGauge = ports.meters().gauge("gossip_discovery_members", "state", "alive");
-        this.deadGauge = ports.meters().gauge("gossip_discovery_members", "state", "dead");
+        this.aliveGauge = GOSSIP_DISCOVERY_MEMBERS.in(ports.meters(), "alive");
+        this.deadGauge = GOSSIP_DISCOVERY_MEMBERS.in(ports.meters(), "dead");
     }
 
     /** A peer that is alive or dead. */

@@ -1,5 +1,7 @@
 package dev.grapevine.discovery;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
+
 import dev.grapevine.comm.Comm;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.MessageCrypto;
@@ -29,7 +31,7 @@ public record NodePorts(
         Meters meters) {
     /** Counts something that is dropped without anybody being to blame (metric {@code gossip_dropped}, by reason). */
     public void drop(String reason) {
-        meters.counter("gossip_dropped", "reason", reason).increment();
+        GOSSIP_DROPPED.in(meters, reason).increment();
     }
 
     /** Counts and logs a peer's misbehaviour. */

@@ -1,5 +1,7 @@
 package dev.grapevine.election;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LEADER_ELECTION_LEADER;
+
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import java.util.function.Consumer;
@@ -20,7 +22,7 @@ final class LeadershipReport {
         this.channel = channel;
         this.elected = elected;
         this.listener = listener;
-        this.gauge = meters.gauge("gossip_leader_election_leader", "channel", channel.name());
+        this.gauge = GOSSIP_LEADER_ELECTION_LEADER.in(meters, channel.name());
         gauge.set(0);
     }
 

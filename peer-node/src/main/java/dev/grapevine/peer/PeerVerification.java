@@ -1,5 +1,7 @@
 package dev.grapevine.peer;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERIFIED_TIMESTAMP_SECONDS;
+
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.backup.PackageFiles;
 import dev.grapevine.ledger.commit.RocksLedger;
@@ -172,8 +174,7 @@ final class PeerVerification {
     }
 
     private void publish(ChannelId channel, Instant time) {
-        meters.gauge("ledger_verified_timestamp_seconds", "channel", channel.name())
-                .set((double) time.getEpochSecond());
+        LEDGER_VERIFIED_TIMESTAMP_SECONDS.in(meters, channel.name()).set((double) time.getEpochSecond());
     }
 
     /** The health checks that fail because an open ledger is damaged. */

@@ -1,39 +1,53 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.api.PublicApi;
+
 /**
- * Where a module reports its numbers. Names are the Prometheus ones of Fabric ({@code gossip_state_height}); labels are
- * given as key, value, key, value. Asking twice for the same name and labels gives the same meter. Safe from any thread.
+ * Receives the metrics of a peer or cluster member. Implement it to connect a monitoring system.
+ *
+ * <p>Metrics have Prometheus names, such as {@code gossip_state_height}. Labels are passed as alternating names and
+ * values, such as {@code "channel", "lab"}. Calls with the same name and labels must report to the same series.
+ *
+ * <p>An implementation and its meters must be thread-safe. They must not block, because the event loop calls them.
  */
+@PublicApi
 public interface Meters {
-    /** Something that only grows. */
+    /** A total that only increases. */
     @FunctionalInterface
     interface Counter {
+        /** Adds an amount, which must not be negative. */
         void add(long amount);
 
+        /** Adds one. */
         default void increment() {
             add(1);
         }
     }
 
-    /** Something that goes up and down. */
+    /** A value that can increase and decrease. */
     @FunctionalInterface
     interface Gauge {
+        /** Replaces the current value. */
         void set(double value);
     }
 
-    /** A distribution, in seconds where it is of durations. */
+    /** A distribution of observed values. Durations are in seconds. */
     @FunctionalInterface
     interface Histogram {
+        /** Records one observation. */
         void observe(double value);
     }
 
+    /** Returns the counter with this name and these labels, and creates it if necessary. */
     Counter counter(String name, String... labels);
 
+    /** Returns the gauge with this name and these labels, and creates it if necessary. */
     Gauge gauge(String name, String... labels);
 
+    /** Returns the histogram with this name and these labels, and creates it if necessary. */
     Histogram histogram(String name, String... labels);
 
-    /** Reports to nowhere. */
+    /** Discards all metrics. */
     Meters NONE = new Meters() {
         @Override
         public Counter counter(String name, String... labels) {

@@ -1,5 +1,7 @@
 package dev.grapevine.proto;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_REJECTED;
+
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,7 +47,7 @@ public final class RejectionLog {
      * @param from who is to blame, for the log: a PKI-ID, an address
      */
     public void report(Object from, Rejection why) {
-        meters.counter("gossip_rejected", "reason", why.reason()).increment();
+        GOSSIP_REJECTED.in(meters, why.reason()).increment();
         observer.accept(from, why);
         Silence silence = byReason.computeIfAbsent(why.reason(), unknown -> new Silence());
         long now = scheduler.nanoTime();

@@ -1,5 +1,8 @@
 package dev.grapevine.state;
 
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_PAYLOAD_BUFFER_SIZE;
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_BLOCKS_REFUSED;
+
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Meters;
 import java.util.ArrayList;
@@ -44,11 +47,8 @@ final class BlockAdmission {
         this.pipeline = pipeline;
         this.lane = lane;
         this.halt = halt;
-        this.size = context.meters()
-                .gauge(
-                        "gossip_payload_buffer_size",
-                        "channel",
-                        context.channel().name());
+        this.size = GOSSIP_PAYLOAD_BUFFER_SIZE.in(
+                context.meters(), context.channel().name());
     }
 
     /** Sets who is told that a block came while an earlier one is missing. */
@@ -180,7 +180,9 @@ final class BlockAdmission {
 
     /** Counts a block, or an answer full of them, that was turned away. */
     boolean refuse(String reason) {
-        context.count("gossip_state_blocks_refused", "reason", reason);
+        GOSSIP_STATE_BLOCKS_REFUSED
+                .in(context.meters(), context.channel().name(), reason)
+                .increment();
         return false;
     }
 }

@@ -1,5 +1,7 @@
 package dev.grapevine.state;
 
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_REQUESTS_SENT;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -135,7 +137,9 @@ final class CatchUp {
         Fetch fetch = new Fetch(nonce(), offer.source(), range, bytes, now, patience(offer.source(), bytes, now));
         table.add(fetch);
         offer.source().asked(fetch.bytes());
-        context.count("gossip_state_requests_sent");
+        GOSSIP_STATE_REQUESTS_SENT
+                .in(context.meters(), context.channel().name())
+                .increment();
         peers.send(fetch.message(context.channel()), offer.source().peer());
         return range;
     }

@@ -1,5 +1,9 @@
 package dev.grapevine.state;
 
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_CATCH_UP_BLOCKS_LEFT;
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_CATCH_UP_BYTES_PER_SECOND;
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_CATCH_UP_SECONDS_LEFT;
+
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Meters;
 import java.time.Duration;
@@ -43,9 +47,9 @@ final class CatchUpReport {
         this.height = height;
         this.target = target;
         String channel = context.channel().name();
-        this.blocksLeft = context.meters().gauge("gossip_state_catch_up_blocks_left", "channel", channel);
-        this.bytesPerSecond = context.meters().gauge("gossip_state_catch_up_bytes_per_second", "channel", channel);
-        this.secondsLeft = context.meters().gauge("gossip_state_catch_up_seconds_left", "channel", channel);
+        this.blocksLeft = GOSSIP_STATE_CATCH_UP_BLOCKS_LEFT.in(context.meters(), channel);
+        this.bytesPerSecond = GOSSIP_STATE_CATCH_UP_BYTES_PER_SECOND.in(context.meters(), channel);
+        this.secondsLeft = GOSSIP_STATE_CATCH_UP_SECONDS_LEFT.in(context.meters(), channel);
     }
 
     /** Where we are; empty unless we are catching up. */

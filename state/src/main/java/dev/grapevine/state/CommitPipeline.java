@@ -1,5 +1,8 @@
 package dev.grapevine.state;
 
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_COMMIT_DURATION;
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_HEIGHT;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -70,8 +73,8 @@ final class CommitPipeline {
         this.again = new Alarm(context.scheduler());
         this.tip = ledger.lastHash();
         String channel = context.channel().name();
-        this.heightGauge = context.meters().gauge("gossip_state_height", "channel", channel);
-        this.duration = context.meters().histogram("gossip_state_commit_duration", "channel", channel);
+        this.heightGauge = GOSSIP_STATE_HEIGHT.in(context.meters(), channel);
+        this.duration = GOSSIP_STATE_COMMIT_DURATION.in(context.meters(), channel);
         heightGauge.set((double) ledger.height());
     }
 

@@ -1,5 +1,7 @@
 package dev.grapevine.state;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.proto.PkiId;
@@ -67,9 +69,7 @@ final class StateResponses {
     private boolean isLate(PkiId sender, long nonce) {
         boolean late = table.wasOf(sender, nonce);
         if (late) {
-            context.meters()
-                    .counter("gossip_dropped", "reason", "late-state-response")
-                    .increment();
+            GOSSIP_DROPPED.in(context.meters(), "late-state-response").increment();
         }
         return late;
     }

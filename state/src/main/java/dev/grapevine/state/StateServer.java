@@ -1,5 +1,7 @@
 package dev.grapevine.state;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
@@ -45,9 +47,7 @@ final class StateServer {
         this.ledger = ledger;
         this.attachments = attachments;
         this.queue = new RequestQueue<>(
-                config.channelSize(),
-                this::read,
-                context.meters().counter("gossip_dropped", "reason", "state-request-superseded"));
+                config.channelSize(), this::read, GOSSIP_DROPPED.in(context.meters(), "state-request-superseded"));
     }
 
     /** Whether the range is in order, and at most {@code batchSize} plus one blocks or {@link #LONG_RANGE}. */

@@ -1,5 +1,9 @@
 package dev.grapevine.cli.demo;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LEADER_ELECTION_LEADER;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_MEMBERSHIP_TOTAL_PEERS_KNOWN;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,7 +20,7 @@ import java.util.Optional;
  */
 public record PeerStatus(long height, boolean leader, int members) {
     private static final String LOOPBACK = "127.0.0.1";
-    private static final String HEIGHT = "ledger_blockchain_height";
+    private static final String HEIGHT = LEDGER_BLOCKCHAIN_HEIGHT.name();
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
@@ -31,8 +35,9 @@ public record PeerStatus(long height, boolean leader, int members) {
         String label = '"' + channel + '"';
         return metrics(host, operationsPort)
                 .map(metrics -> new PeerStatus(
-                        sum(metrics, HEIGHT, label), sum(metrics, "gossip_leader_election_leader", label) > 0, (int)
-                                sum(metrics, "gossip_membership_total_peers_known", label)));
+                        sum(metrics, HEIGHT, label),
+                        sum(metrics, GOSSIP_LEADER_ELECTION_LEADER.name(), label) > 0,
+                        (int) sum(metrics, GOSSIP_MEMBERSHIP_TOTAL_PEERS_KNOWN.name(), label)));
     }
 
     /** The sum of the heights of a peer's channels; 0 if the peer does not answer. */

@@ -1,5 +1,7 @@
 package dev.grapevine.cli.node;
 
+import static dev.grapevine.proto.metrics.ProcessMetrics.FABRIC_VERSION;
+
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.warmup.WarmUp;
 import dev.grapevine.ledger.rocks.RocksLibrary;
@@ -85,7 +87,7 @@ final class ForegroundPeer {
     private static PrometheusMeters meters(NodeConfiguration node, LogbackLevels logging) {
         PrometheusMeters meters = new PrometheusMeters();
         JvmMeters.register(meters);
-        meters.gauge("fabric_version", "version", PeerProgram.FABRIC_VERSION).set(1);
+        FABRIC_VERSION.in(meters, PeerProgram.FABRIC_VERSION).set(1);
         logging.reportTo(meters);
         node.operations().statsd().ifPresent(statsd -> StatsdReporter.start(statsd, meters));
         return meters;

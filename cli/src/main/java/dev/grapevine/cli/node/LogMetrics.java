@@ -1,5 +1,8 @@
 package dev.grapevine.cli.node;
 
+import static dev.grapevine.proto.metrics.ProcessMetrics.LOGGING_ENTRIES_CHECKED;
+import static dev.grapevine.proto.metrics.ProcessMetrics.LOGGING_ENTRIES_WRITTEN;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
@@ -31,9 +34,9 @@ final class LogMetrics extends TurboFilter {
         // A call without a format only asks whether the level is enabled.
         if (format != null && level.isGreaterOrEqual(lowest.get())) {
             String name = level == Level.TRACE ? "payload" : level.toString().toLowerCase(Locale.ROOT);
-            meters.counter("logging_entries_checked", "level", name).increment();
+            LOGGING_ENTRIES_CHECKED.in(meters, name).increment();
             if (level.isGreaterOrEqual(logger.getEffectiveLevel())) {
-                meters.counter("logging_entries_written", "level", name).increment();
+                LOGGING_ENTRIES_WRITTEN.in(meters, name).increment();
             }
         }
         return FilterReply.NEUTRAL;

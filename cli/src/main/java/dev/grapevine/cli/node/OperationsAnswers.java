@@ -35,7 +35,7 @@ record OperationsAnswers(String health, String metrics, String network) {
         }
         String address = "http://" + Doctor.fromHere(settings.listenAddress().get());
         try {
-            // A peer that 'peer node start' has started reports its checks at /readyz.
+            // Go peers and earlier releases may have only /healthz.
             HttpResponse<String> ready = get(address + "/readyz");
             HttpResponse<String> health = ready.statusCode() == 404 ? get(address + "/healthz") : ready;
             return new OperationsAnswers(

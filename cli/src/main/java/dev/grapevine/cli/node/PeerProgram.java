@@ -1,5 +1,7 @@
 package dev.grapevine.cli.node;
 
+import static dev.grapevine.proto.metrics.ProcessMetrics.FABRIC_VERSION;
+
 import dev.grapevine.cli.BuildVersion;
 import dev.grapevine.cli.CommandFailure;
 import java.io.PrintWriter;

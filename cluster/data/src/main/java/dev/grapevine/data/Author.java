@@ -1,5 +1,7 @@
 package dev.grapevine.data;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DATA_ADOPTED;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.ValidIdentity;
@@ -41,7 +43,7 @@ final class Author {
         this.self = ports.self();
         this.intake = intake;
         this.store = store;
-        this.adopted = ports.meters().counter("gossip_data_adopted", "scope", scope.name());
+        this.adopted = GOSSIP_DATA_ADOPTED.in(ports.meters(), scope.name());
     }
 
     /** Our next entries are later than this. */

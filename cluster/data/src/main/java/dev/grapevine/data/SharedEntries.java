@@ -1,5 +1,7 @@
 package dev.grapevine.data;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
+
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.Extension;
@@ -140,7 +142,7 @@ public final class SharedEntries {
         boolean shared = scopes.containsKey(scope) && ports.peers().isIn(new Scope(scope), peer);
         if (!shared) {
             // No peer is to blame: a peer that joins a scope is not known there at once.
-            ports.meters().counter("gossip_dropped", "reason", "foreign-scope").increment();
+            GOSSIP_DROPPED.in(ports.meters(), "foreign-scope").increment();
         }
         return shared;
     }

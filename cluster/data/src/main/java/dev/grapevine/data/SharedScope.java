@@ -1,5 +1,9 @@
 package dev.grapevine.data;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DATA_BYTES;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DATA_ENTRIES;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
+
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;
@@ -81,8 +85,8 @@ final class SharedScope {
                 name -> store.find(name) == null && !unwanted.containsKey(name),
                 this::ask,
                 this::fetched);
-        Meters.Gauge entries = ports.meters().gauge("gossip_data_entries", "scope", scope.name());
-        Meters.Gauge bytes = ports.meters().gauge("gossip_data_bytes", "scope", scope.name());
+        Meters.Gauge entries = GOSSIP_DATA_ENTRIES.in(ports.meters(), scope.name());
+        Meters.Gauge bytes = GOSSIP_DATA_BYTES.in(ports.meters(), scope.name());
         store.addListener((collection, key, before, after) -> {
             entries.set(store.size());
             bytes.set((double) store.bytes());
@@ -301,9 +305,7 @@ final class SharedScope {
                                     "malformed-digest",
                                     "a digest must have 64 hashes, for a bucket that can be divided further"));
         } else if (!digests.allows(from)) {
-            ports.meters()
-                    .counter("gossip_dropped", "reason", "too-many-digests")
-                    .increment();
+            GOSSIP_DROPPED.in(ports.meters(), "too-many-digests").increment();
         } else {
             repair.receive(
                     new PartDigest(

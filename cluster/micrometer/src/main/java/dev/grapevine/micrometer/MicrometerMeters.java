@@ -1,6 +1,7 @@
 package dev.grapevine.micrometer;
 
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.api.PublicApi;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.util.List;
@@ -8,12 +9,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Reports to a registry of Micrometer, which shows the numbers under its own convention for names. */
+/**
+ * Reports metrics to a Micrometer registry. The registry applies its own naming convention, so the exported names may
+ * differ from Fabric's. Histograms become distribution summaries.
+ */
+@PublicApi
 public final class MicrometerMeters implements Meters {
     private final MeterRegistry registry;
-    /** The registry reads gauges when it likes, and forgets those that nobody else holds. */
+    /** Keeps the values of gauges reachable, because the registry refers to them only weakly. */
     private final Map<List<Object>, AtomicReference<Double>> gauges = new ConcurrentHashMap<>();
 
+    /** Creates meters that report to the registry. The caller remains responsible for closing the registry. */
     public MicrometerMeters(MeterRegistry registry) {
         this.registry = registry;
     }

@@ -1,5 +1,7 @@
 package dev.grapevine.node.health;
 
+import static dev.grapevine.proto.metrics.ProcessMetrics.NODE_BROKEN_INVARIANTS;
+
 import dev.grapevine.proto.Meters;
 import java.time.Clock;
 import java.time.Instant;
@@ -22,7 +24,7 @@ public final class BrokenInvariants implements Consumer<Throwable> {
 
     public BrokenInvariants(Clock clock, Meters meters) {
         this.clock = clock;
-        this.count = meters.counter("node_broken_invariants");
+        this.count = NODE_BROKEN_INVARIANTS.in(meters);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.grapevine.node.health;
 
+import static dev.grapevine.proto.metrics.ProcessMetrics.CERTIFICATE_EXPIRATION_TIMESTAMP_SECONDS;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.Meters;
@@ -40,8 +42,8 @@ public final class NodeWatch {
     /** Watches a certificate of this node, too. Its end is a metric, and is warned about in good time and then more often. */
     public void add(OwnCertificate certificate) {
         certificates.put(certificate, certificate.firstWarning());
-        meters.gauge("certificate_expiration_timestamp_seconds", "certificate", certificate.use())
-                .set((double) certificate.notAfter().getEpochSecond());
+        CERTIFICATE_EXPIRATION_TIMESTAMP_SECONDS.in(meters, certificate.use()).set((double)
+                certificate.notAfter().getEpochSecond());
     }
 
     /** Watches this node's key, too. An idle node signs nothing, so the key is tried regularly: that finds an outage, and its end. */

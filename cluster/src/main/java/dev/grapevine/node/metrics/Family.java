@@ -1,9 +1,12 @@
 package dev.grapevine.node.metrics;
 
+import dev.grapevine.proto.metrics.Metric;
+import dev.grapevine.proto.metrics.MetricCatalogue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,21 +19,25 @@ final class Family {
 
     private final String name;
     private final String type;
+    private final Metric<?> metric;
+    private final String help;
     private final Map<Labels, Series> series = new LinkedHashMap<>();
     private boolean full;
 
-    Family(String name, String type) {
+    Family(String name, Metric.Kind<?> kind) {
         this.name = name;
-        this.type = type;
+        this.type = kind.name();
+        this.metric = MetricCatalogue.describe(name, kind);
+        this.help = metric.help();
     }
 
-    synchronized Series series(String wanted, Supplier<? extends Series> make, String... labels) {
-        if (!wanted.equals(type)) {
-            throw new IllegalArgumentException(name + " is a " + type + ", not a " + wanted);
+    synchronized Series series(Metric.Kind<?> wanted, Function<Metric<?>, ? extends Series> make, String... labels) {
+        if (!wanted.name().equals(type)) {
+            throw new IllegalArgumentException(name + " is a " + type + ", not a " + wanted.name());
         }
         Labels key = new Labels(List.of(labels));
         Series known = series.get(key);
-        return known != null ? known : series.computeIfAbsent(bounded(key), absent -> make.get());
+        return known != null ? known : series.computeIfAbsent(bounded(key), absent -> make.apply(metric));
     }
 
     private Labels bounded(Labels key) {
@@ -49,12 +56,20 @@ final class Family {
     }
 
     synchronized void write(StringBuilder text) {
-        text.append("# HELP ").append(name).append(' ').append(Help.of(name)).append('\n');
+        text.append("# HELP ").append(name).append(' ').append(help).append('\n');
         text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
         series.forEach((labels, each) -> each.write(text, name, labels.sorted()));
     }
 
-    synchronized Map<Labels, Series> all() {
+    /** Reports the StatsD lines of the interval since the last call. */
+    void drain(String prefix, Consumer<String> lines) {
+        all().forEach((labels, each) -> {
+            String bucket = prefix + metric.statsdName() + labels.statsdSuffix();
+            each.drain(sample -> lines.accept(bucket + ":" + sample + "\n"));
+        });
+    }
+
+    private synchronized Map<Labels, Series> all() {
         return new LinkedHashMap<>(series);
     }
 }

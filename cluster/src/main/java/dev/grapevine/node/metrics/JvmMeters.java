@@ -1,5 +1,19 @@
 package dev.grapevine.node.metrics;
 
+import static dev.grapevine.proto.metrics.ProcessMetrics.JVM_BUFFER_POOL_USED_BYTES;
+import static dev.grapevine.proto.metrics.ProcessMetrics.JVM_GC_COLLECTIONS;
+import static dev.grapevine.proto.metrics.ProcessMetrics.JVM_GC_SECONDS;
+import static dev.grapevine.proto.metrics.ProcessMetrics.JVM_MEMORY_MAX_BYTES;
+import static dev.grapevine.proto.metrics.ProcessMetrics.JVM_MEMORY_USED_BYTES;
+import static dev.grapevine.proto.metrics.ProcessMetrics.JVM_THREADS_CURRENT;
+import static dev.grapevine.proto.metrics.ProcessMetrics.PROCESS_CPU_SECONDS_TOTAL;
+import static dev.grapevine.proto.metrics.ProcessMetrics.PROCESS_MAX_FDS;
+import static dev.grapevine.proto.metrics.ProcessMetrics.PROCESS_OPEN_FDS;
+import static dev.grapevine.proto.metrics.ProcessMetrics.PROCESS_RESIDENT_MEMORY_BYTES;
+import static dev.grapevine.proto.metrics.ProcessMetrics.PROCESS_START_TIME_SECONDS;
+import static dev.grapevine.proto.metrics.ProcessMetrics.PROCESS_VIRTUAL_MEMORY_BYTES;
+import static dev.grapevine.proto.metrics.ProcessMetrics.PROCESS_VIRTUAL_MEMORY_MAX_BYTES;
+
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
@@ -37,20 +51,25 @@ public final class JvmMeters {
         memory("nonheap", ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage());
         ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)
                 .forEach(pool ->
-                        set((double) pool.getMemoryUsed(), "jvm_buffer_pool_used_bytes", "pool", pool.getName()));
+                        JVM_BUFFER_POOL_USED_BYTES.in(meters, pool.getName()).set((double) pool.getMemoryUsed()));
         ManagementFactory.getGarbageCollectorMXBeans().forEach(this::collector);
-        set(ManagementFactory.getThreadMXBean().getThreadCount(), "jvm_threads_current");
-        set(ManagementFactory.getRuntimeMXBean().getStartTime() / MILLIS, "process_start_time_seconds");
+        JVM_THREADS_CURRENT.in(meters).set(ManagementFactory.getThreadMXBean().getThreadCount());
+        PROCESS_START_TIME_SECONDS
+                .in(meters)
+                .set(ManagementFactory.getRuntimeMXBean().getStartTime() / MILLIS);
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-            meters.total("process_cpu_seconds_total").set(system.getProcessCpuTime() / NANOS);
+            meters.total(PROCESS_CPU_SECONDS_TOTAL).set(system.getProcessCpuTime() / NANOS);
         }
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            set((double) unix.getOpenFileDescriptorCount(), "process_open_fds");
-            set((double) unix.getMaxFileDescriptorCount(), "process_max_fds");
+            PROCESS_OPEN_FDS.in(meters).set((double) unix.getOpenFileDescriptorCount());
+            PROCESS_MAX_FDS.in(meters).set((double) unix.getMaxFileDescriptorCount());
         }
-        fromProc("status", "VmRSS:").ifPresent(size -> set(size * KIB, "process_resident_memory_bytes"));
-        fromProc("status", "VmSize:").ifPresent(size -> set(size * KIB, "process_virtual_memory_bytes"));
-        fromProc("limits", "Max address space").ifPresent(limit -> set(limit, "process_virtual_memory_max_bytes"));
+        fromProc("status", "VmRSS:")
+                .ifPresent(size -> PROCESS_RESIDENT_MEMORY_BYTES.in(meters).set(size * KIB));
+        fromProc("status", "VmSize:")
+                .ifPresent(size -> PROCESS_VIRTUAL_MEMORY_BYTES.in(meters).set(size * KIB));
+        fromProc("limits", "Max address space")
+                .ifPresent(limit -> PROCESS_VIRTUAL_MEMORY_MAX_BYTES.in(meters).set(limit));
     }
 
     /** Reads the number after a label in one of Linux's files about this process; empty on other systems. */
@@ -67,16 +86,12 @@ public final class JvmMeters {
     }
 
     private void memory(String area, MemoryUsage usage) {
-        set((double) usage.getUsed(), "jvm_memory_used_bytes", "area", area);
-        set((double) usage.getMax(), "jvm_memory_max_bytes", "area", area);
+        JVM_MEMORY_USED_BYTES.in(meters, area).set((double) usage.getUsed());
+        JVM_MEMORY_MAX_BYTES.in(meters, area).set((double) usage.getMax());
     }
 
     private void collector(GarbageCollectorMXBean collector) {
-        set((double) collector.getCollectionCount(), "jvm_gc_collections", "gc", collector.getName());
-        set(collector.getCollectionTime() / MILLIS, "jvm_gc_seconds", "gc", collector.getName());
-    }
-
-    private void set(double value, String name, String... labels) {
-        meters.gauge(name, labels).set(value);
+        JVM_GC_COLLECTIONS.in(meters, collector.getName()).set((double) collector.getCollectionCount());
+        JVM_GC_SECONDS.in(meters, collector.getName()).set(collector.getCollectionTime() / MILLIS);
     }
 }

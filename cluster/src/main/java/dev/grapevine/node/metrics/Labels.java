@@ -4,11 +4,15 @@ import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Label names and values in turn. */
 record Labels(List<String> pairs) {
     /** The value that stands for all those that came after a name had too many. */
     private static final String OTHER = "other";
+
+    private static final Pattern STATSD_SEPARATOR = Pattern.compile("[.|:\\s]");
 
     Labels {
         pairs = List.copyOf(pairs);
@@ -33,8 +37,11 @@ record Labels(List<String> pairs) {
                 .toList());
     }
 
-    List<String> values() {
-        return Lists.partition(pairs, 2).stream().map(pair -> pair.get(1)).toList();
+    /** Returns the values as Fabric appends them to a StatsD name, each after a dot. */
+    String statsdSuffix() {
+        return Lists.partition(pairs, 2).stream()
+                .map(pair -> "." + STATSD_SEPARATOR.matcher(pair.get(1)).replaceAll("_"))
+                .collect(Collectors.joining());
     }
 
     Labels with(String name, String value) {

@@ -1,13 +1,15 @@
 package dev.grapevine.node.metrics;
 
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.metrics.Metric;
+import dev.grapevine.proto.metrics.Metric.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Meters that Prometheus can scrape, and that a {@link StatsdReporter} can send. */
 public final class PrometheusMeters implements Meters {
@@ -20,30 +22,35 @@ public final class PrometheusMeters implements Meters {
     /** @throws IllegalArgumentException if the name stands for another kind of meter, or the labels are not pairs */
     @Override
     public Counter counter(String name, String... labels) {
-        return series(name, "counter", Series.Counter::new, Series.Counter.class, labels);
+        return series(name, Kind.COUNTER, metric -> new Series.Counter(), Series.Counter.class, labels);
     }
 
     /** @throws IllegalArgumentException if the name stands for another kind of meter, or the labels are not pairs */
     @Override
     public Gauge gauge(String name, String... labels) {
-        return series(name, "gauge", Series.Gauge::new, Series.Gauge.class, labels);
+        return series(name, Kind.GAUGE, metric -> new Series.Gauge(), Series.Gauge.class, labels);
     }
 
     /** @throws IllegalArgumentException if the name stands for another kind of meter, or the labels are not pairs */
     @Override
     public Histogram histogram(String name, String... labels) {
         return series(
-                name, "histogram", () -> new Series.Histogram(name, () -> drained), Series.Histogram.class, labels);
+                name,
+                Kind.HISTOGRAM,
+                metric -> new Series.Histogram(metric.buckets(), () -> drained),
+                Series.Histogram.class,
+                labels);
     }
 
     /** A counter whose total somebody else keeps, such as the operating system. */
-    Gauge total(String name, String... labels) {
-        return series(name, "counter", Series.Gauge::new, Series.Gauge.class, labels);
+    Gauge total(Metric<Counter> counter) {
+        return series(counter.name(), Kind.COUNTER, metric -> new Series.Gauge(), Series.Gauge.class);
     }
 
-    private <S extends Series> S series(String name, String type, Supplier<S> make, Class<S> kind, String... labels) {
-        Family family = families.computeIfAbsent(name, unknown -> new Family(name, type));
-        return kind.cast(family.series(type, make, labels));
+    private <S extends Series> S series(
+            String name, Kind<?> kind, Function<Metric<?>, S> make, Class<S> type, String... labels) {
+        Family family = families.computeIfAbsent(name, unknown -> new Family(name, kind));
+        return type.cast(family.series(kind, make, labels));
     }
 
     /** Has {@code update} run at the start of each scrape, for gauges that nothing else keeps up to date. */
@@ -68,11 +75,8 @@ public final class PrometheusMeters implements Meters {
     List<String> drain(String prefix) {
         beforeScrape.forEach(Runnable::run);
         List<String> lines = new ArrayList<>();
-        new TreeMap<>(families)
-                .forEach((name, family) -> family.all().forEach((labels, series) -> {
-                    String bucket = StatsdNames.of(prefix, name, labels);
-                    series.drain(sample -> lines.add(bucket + ":" + sample + "\n"));
-                }));
+        String start = prefix.isEmpty() || prefix.endsWith(".") ? prefix : prefix + ".";
+        new TreeMap<>(families).values().forEach(family -> family.drain(start, lines::add));
         return lines;
     }
 }

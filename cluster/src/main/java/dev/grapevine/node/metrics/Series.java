@@ -1,6 +1,7 @@
 package dev.grapevine.node.metrics;
 
 import dev.grapevine.proto.Meters;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
@@ -69,13 +70,8 @@ interface Series {
         }
     }
 
-    /** A distribution over the buckets that Fabric's histogram of the same name has. */
+    /** A distribution over fixed buckets. */
     final class Histogram implements Series, Meters.Histogram {
-        private static final double[] DEFAULT_BOUNDS = {
-            .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10, Double.POSITIVE_INFINITY
-        };
-        private static final double[] LEDGER_BOUNDS = {.005, .01, .015, .05, .1, 1, 10, Double.POSITIVE_INFINITY};
-
         private final double[] bounds;
         private final LongAdder[] buckets;
         private final DoubleAdder sum = new DoubleAdder();
@@ -83,8 +79,10 @@ interface Series {
         private final Reservoir observations = new Reservoir();
 
         /** @param drained whether somebody calls {@link #drain}, so that single observations must be stored */
-        Histogram(String name, BooleanSupplier drained) {
-            this.bounds = name.startsWith("ledger_") ? LEDGER_BOUNDS : DEFAULT_BOUNDS;
+        Histogram(List<Double> finiteBounds, BooleanSupplier drained) {
+            this.bounds = Stream.concat(finiteBounds.stream(), Stream.of(Double.POSITIVE_INFINITY))
+                    .mapToDouble(Double::doubleValue)
+                    .toArray();
             this.buckets = Stream.generate(LongAdder::new).limit(bounds.length).toArray(LongAdder[]::new);
             this.drained = drained;
         }

@@ -24,7 +24,7 @@ public final class Pages {
      *
      * @param version what {@code /version} says
      * @param liveness what only a restart mends, for {@code /livez}
-     * @param health everything that an operator should see to, for {@code /healthz}
+     * @param health everything that an operator should see to, for {@code /readyz} and {@code /healthz}
      * @param meters what {@code /metrics} shows; empty if metrics are off
      */
     public static Pages of(
@@ -36,8 +36,9 @@ public final class Pages {
         Page off =
                 (method, body) -> Reply.json(404, "error", "metrics are disabled; set metrics.provider to prometheus");
         return new Pages()
-                .add("/livez", new HealthPage(liveness).readOnly())
-                .add("/healthz", new HealthPage(health).readOnly())
+                .addCheck("/livez", liveness)
+                .addCheck("/readyz", health)
+                .addCheck("/healthz", health)
                 .add(
                         "/version",
                         (method, body) -> method.equals("GET")

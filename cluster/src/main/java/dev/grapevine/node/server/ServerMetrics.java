@@ -1,5 +1,16 @@
 package dev.grapevine.node.server;
 
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_COMM_CONN_CLOSED;
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_COMM_CONN_OPENED;
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_SERVER_STREAM_MESSAGES_RECEIVED;
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_SERVER_STREAM_MESSAGES_SENT;
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_SERVER_STREAM_REQUESTS_COMPLETED;
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_SERVER_STREAM_REQUESTS_RECEIVED;
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_SERVER_STREAM_REQUEST_DURATION;
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_SERVER_UNARY_REQUESTS_COMPLETED;
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_SERVER_UNARY_REQUESTS_RECEIVED;
+import static dev.grapevine.proto.metrics.GrpcMetrics.GRPC_SERVER_UNARY_REQUEST_DURATION;
+
 import com.google.common.base.CaseFormat;
 import dev.grapevine.proto.Meters;
 import io.grpc.Attributes;
@@ -34,8 +45,8 @@ final class ServerMetrics extends ServerStreamTracer.Factory {
     }
 
     void addTo(ServerBuilder<?> server) {
-        Meters.Counter opened = meters.counter("grpc_comm_conn_opened");
-        Meters.Counter closed = meters.counter("grpc_comm_conn_closed");
+        Meters.Counter opened = GRPC_COMM_CONN_OPENED.in(meters);
+        Meters.Counter closed = GRPC_COMM_CONN_CLOSED.in(meters);
         server.addStreamTracerFactory(this).addTransportFilter(new ServerTransportFilter() {
             @Override
             public Attributes transportReady(Attributes attributes) {
@@ -75,7 +86,7 @@ final class ServerMetrics extends ServerStreamTracer.Factory {
 
     /** The series of one method. */
     private final class Method {
-        private final String prefix;
+        private final boolean unary;
         private final String service;
         private final String name;
         private final Meters.Counter calls;
@@ -84,14 +95,14 @@ final class ServerMetrics extends ServerStreamTracer.Factory {
         private final Map<Status.Code, Outcome> outcomes = new ConcurrentHashMap<>();
 
         Method(MethodDescriptor<?, ?> descriptor) {
-            boolean unary = descriptor.getType() == MethodDescriptor.MethodType.UNARY;
-            prefix = unary ? "grpc_server_unary_" : "grpc_server_stream_";
+            unary = descriptor.getType() == MethodDescriptor.MethodType.UNARY;
             service = String.valueOf(descriptor.getServiceName()).replace('.', '_');
             name = String.valueOf(descriptor.getBareMethodName());
             Meters ofMessages = unary ? Meters.NONE : meters;
-            calls = meters.counter(prefix + "requests_received", "service", service, "method", name);
-            messagesIn = ofMessages.counter(prefix + "messages_received", "service", service, "method", name);
-            messagesOut = ofMessages.counter(prefix + "messages_sent", "service", service, "method", name);
+            calls = (unary ? GRPC_SERVER_UNARY_REQUESTS_RECEIVED : GRPC_SERVER_STREAM_REQUESTS_RECEIVED)
+                    .in(meters, service, name);
+            messagesIn = GRPC_SERVER_STREAM_MESSAGES_RECEIVED.in(ofMessages, service, name);
+            messagesOut = GRPC_SERVER_STREAM_MESSAGES_SENT.in(ofMessages, service, name);
         }
 
         ServerStreamTracer begin() {
@@ -122,11 +133,10 @@ final class ServerMetrics extends ServerStreamTracer.Factory {
             // Here such a stream ends as CANCELLED, or as UNAVAILABLE if the client's process has exited.
             boolean abandoned = (code == Status.Code.CANCELLED || code == Status.Code.UNAVAILABLE)
                     && service.equals("protos_Deliver");
-            String[] labels = {"service", service, "method", name, "code", label(abandoned ? Status.Code.UNKNOWN : code)
-            };
-            return new Outcome(
-                    meters.counter(prefix + "requests_completed", labels),
-                    meters.histogram(prefix + "request_duration", labels));
+            String status = label(abandoned ? Status.Code.UNKNOWN : code);
+            var count = unary ? GRPC_SERVER_UNARY_REQUESTS_COMPLETED : GRPC_SERVER_STREAM_REQUESTS_COMPLETED;
+            var duration = unary ? GRPC_SERVER_UNARY_REQUEST_DURATION : GRPC_SERVER_STREAM_REQUEST_DURATION;
+            return new Outcome(count.in(meters, service, name, status), duration.in(meters, service, name, status));
         }
     }
 }

@@ -1,5 +1,8 @@
 package dev.grapevine.discovery.liveness;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LIVENESS_PROBES;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LIVENESS_SELF_DOUBT;
+
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.Alarm;
@@ -58,9 +61,9 @@ final class Prober {
         this.failed = failed;
         this.alarm = new Alarm(scheduler);
         this.turns = new ProbeTurns(config.probeInterval());
-        this.answered = meters.counter("gossip_liveness_probes", "result", "answered");
-        this.unanswered = meters.counter("gossip_liveness_probes", "result", "unanswered");
-        this.doubt = meters.gauge("gossip_liveness_self_doubt");
+        this.answered = GOSSIP_LIVENESS_PROBES.in(meters, "answered");
+        this.unanswered = GOSSIP_LIVENESS_PROBES.in(meters, "unanswered");
+        this.doubt = GOSSIP_LIVENESS_SELF_DOUBT.in(meters);
     }
 
     /** Begins somewhere within the first interval, so that peers started together do not probe together. */

@@ -1,5 +1,8 @@
 package dev.grapevine.discovery.liveness;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LIVENESS_RUMOURS_SENT;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
@@ -37,10 +40,10 @@ final class RumourMill {
         this.scheduler = scheduler;
         this.ring = ring;
         this.ports = ports;
-        Meters.Counter dropped = meters.counter("gossip_dropped", "reason", "too-many-rumours");
+        Meters.Counter dropped = GOSSIP_DROPPED.in(meters, "too-many-rumours");
         this.alarm = new Alarm(scheduler);
         this.queue = new BroadcastQueue(CAPACITY, dropped::increment);
-        this.told = meters.counter("gossip_liveness_rumours_sent");
+        this.told = GOSSIP_LIVENESS_RUMOURS_SENT.in(meters);
     }
 
     void add(Rumour rumour) {

@@ -1,5 +1,8 @@
 package dev.grapevine.discovery.liveness;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LIVENESS_REFUTATIONS;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LIVENESS_SUSPICIONS;
+
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
@@ -81,9 +84,9 @@ public final class Swim {
         this.statements = new Statements(self, ports);
         this.accusations = new RateLimit(scheduler, 0.5, 32, 10_000);
         this.falseAlarms = new FalseAlarms(scheduler, log::info);
-        this.suspected = meters.counter("gossip_liveness_suspicions");
+        this.suspected = GOSSIP_LIVENESS_SUSPICIONS.in(meters);
         this.refuted = new Alarm(scheduler);
-        this.refutations = meters.counter("gossip_liveness_refutations");
+        this.refutations = GOSSIP_LIVENESS_REFUTATIONS.in(meters);
     }
 
     /**

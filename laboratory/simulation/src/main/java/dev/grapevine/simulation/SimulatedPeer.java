@@ -1,5 +1,7 @@
 package dev.grapevine.simulation;
 
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_PAYLOAD_BUFFER_SIZE;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.memory.DeadAddress;
 import dev.grapevine.comm.memory.MemoryTransport;
@@ -210,7 +212,7 @@ public final class SimulatedPeer {
 
     /** The most blocks that ever waited for their turn here. */
     public double mostBuffered() {
-        return meters.peak("gossip_payload_buffer_size", network.channel().name());
+        return meters.peak(GOSSIP_PAYLOAD_BUFFER_SIZE.name(), network.channel().name());
     }
 
     /** The traffic of this peer since it was last started. */

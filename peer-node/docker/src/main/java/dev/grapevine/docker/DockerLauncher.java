@@ -1,5 +1,7 @@
 package dev.grapevine.docker;
 
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.DOCKERCONTROLLER_CHAINCODE_CONTAINER_BUILD_DURATION;
+
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.launch.Build;
@@ -65,13 +67,8 @@ record DockerLauncher(DockerSettings settings, Engine engine, LauncherContext co
         } catch (IOException e) {
             throw new IOException("docker image build failed: " + Printable.reason(e), e);
         } finally {
-            context.meters()
-                    .histogram(
-                            "dockercontroller_chaincode_container_build_duration",
-                            "chaincode",
-                            source.id().text(),
-                            "success",
-                            Boolean.toString(success))
+            DOCKERCONTROLLER_CHAINCODE_CONTAINER_BUILD_DURATION
+                    .in(context.meters(), source.id().text(), Boolean.toString(success))
                     .observe((System.nanoTime() - begun) / 1e9);
         }
     }

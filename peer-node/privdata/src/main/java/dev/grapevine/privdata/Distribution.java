@@ -1,5 +1,7 @@
 package dev.grapevine.privdata;
 
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.GOSSIP_PRIVDATA_SEND_DURATION;
+
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.discovery.PeerSelection;
@@ -119,7 +121,7 @@ final class Distribution {
         }
         long start = context.scheduler().nanoTime();
         members.push(context.message(push.set()), receivers, PATIENCE, copies -> {
-            context.scheduler().attempt(() -> context.observe("gossip_privdata_send_duration", start));
+            context.scheduler().attempt(() -> context.observe(GOSSIP_PRIVDATA_SEND_DURATION, start));
             done.accept(push.shortfall(copies));
         });
     }

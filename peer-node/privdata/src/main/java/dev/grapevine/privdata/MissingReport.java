@@ -1,5 +1,8 @@
 package dev.grapevine.privdata;
 
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_MISSING;
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_MISSING_OLDEST_SECONDS;
+
 import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
@@ -39,11 +42,8 @@ public final class MissingReport {
         this.ledger = ledger;
         this.wants = wants;
         this.alarm = new Alarm(context.scheduler());
-        this.oldest = context.meters()
-                .gauge(
-                        "privdata_missing_oldest_seconds",
-                        "channel",
-                        context.channel().name());
+        this.oldest = PRIVDATA_MISSING_OLDEST_SECONDS.in(
+                context.meters(), context.channel().name());
     }
 
     /** The missing sets have changed. */
@@ -62,15 +62,11 @@ public final class MissingReport {
             counts.put(collection, shortage.sets());
             gauges.computeIfAbsent(
                     collection,
-                    first -> context.meters()
-                            .gauge(
-                                    "privdata_missing",
-                                    "channel",
-                                    context.channel().name(),
-                                    "chaincode",
-                                    collection.namespace().toStringUtf8(),
-                                    "collection",
-                                    collection.collection().toStringUtf8()));
+                    first -> PRIVDATA_MISSING.in(
+                            context.meters(),
+                            context.channel().name(),
+                            collection.namespace().toStringUtf8(),
+                            collection.collection().toStringUtf8()));
             age = Math.max(age, age(shortage));
         }
         gauges.forEach((collection, gauge) -> gauge.set((double) counts.getOrDefault(collection, 0L)));

@@ -1,5 +1,7 @@
 package dev.grapevine.privdata;
 
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_REFUSED;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.crypto.policy.Policy;
@@ -11,6 +13,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.metrics.Metric;
 import dev.grapevine.proto.time.Call;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.Workers;
@@ -61,12 +64,11 @@ public record PrivateDataContext(
     }
 
     void count(String reason) {
-        meters.counter("privdata_refused", "channel", channel.name(), "reason", reason)
-                .increment();
+        PRIVDATA_REFUSED.in(meters, channel.name(), reason).increment();
     }
 
-    void observe(String histogram, long since) {
-        meters.histogram(histogram, "channel", channel.name()).observe((scheduler.nanoTime() - since) / 1e9);
+    void observe(Metric<Meters.Histogram> histogram, long since) {
+        histogram.in(meters, channel.name()).observe((scheduler.nanoTime() - since) / 1e9);
     }
 
     /** Begins a message about private data. */

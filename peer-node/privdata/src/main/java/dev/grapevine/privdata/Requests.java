@@ -1,5 +1,8 @@
 package dev.grapevine.privdata;
 
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.GOSSIP_PRIVDATA_PULL_DURATION;
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_REQUESTS_SENT;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
@@ -130,9 +133,7 @@ final class Requests {
                 SignedGossipMessage.unsigned(
                         context.message(nonce).setPrivateReq(digests).build()),
                 request.peer);
-        context.meters()
-                .counter("privdata_requests_sent", "channel", context.channel().name())
-                .increment();
+        PRIVDATA_REQUESTS_SENT.in(context.meters(), context.channel().name()).increment();
     }
 
     private void overdue(long nonce, Request request) {
@@ -200,7 +201,7 @@ final class Requests {
             Receipt receipt = receipts.get(name);
             if (receipt != null && receipt.isSettled()) {
                 wants.remove(name);
-                context.observe("gossip_privdata_pull_duration", request.sent);
+                context.observe(GOSSIP_PRIVDATA_PULL_DURATION, request.sent);
             } else if (fruitful && !mentioned.contains(name)) {
                 want.leftOut(request.peer, now);
             } else {

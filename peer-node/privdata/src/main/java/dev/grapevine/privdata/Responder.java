@@ -1,5 +1,8 @@
 package dev.grapevine.privdata;
 
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.GOSSIP_PRIVDATA_RETRIEVE_DURATION;
+
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.proto.Rejection;
@@ -28,9 +31,7 @@ final class Responder {
         this.context = context;
         this.ledger = ledger;
         this.queue = new RequestQueue<>(
-                MAX_WAITING,
-                this::serve,
-                context.meters().counter("gossip_dropped", "reason", "private-data-request-superseded"));
+                MAX_WAITING, this::serve, GOSSIP_DROPPED.in(context.meters(), "private-data-request-superseded"));
     }
 
     void answer(ReceivedMessage request) {
@@ -53,7 +54,7 @@ final class Responder {
                         policy -> context.satisfies(request.sender().identity(), policy),
                         MAX_BYTES),
                 (elements, failure) -> {
-                    context.observe("gossip_privdata_retrieve_duration", start);
+                    context.observe(GOSSIP_PRIVDATA_RETRIEVE_DURATION, start);
                     respond(request, elements, failure);
                     done.run();
                 });

@@ -1,5 +1,10 @@
 package dev.grapevine.state.deliver;
 
+import static dev.grapevine.proto.metrics.BlockMetrics.DELIVER_CLIENT_BLOCKS_RECEIVED;
+import static dev.grapevine.proto.metrics.BlockMetrics.DELIVER_CLIENT_CONNECTED;
+import static dev.grapevine.proto.metrics.BlockMetrics.DELIVER_CLIENT_FAILURES;
+import static dev.grapevine.proto.metrics.BlockMetrics.DELIVER_CLIENT_ORDERERS_AHEAD;
+
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 
@@ -14,9 +19,9 @@ final class DeliverMetrics {
     DeliverMetrics(ChannelId channel, Meters meters) {
         this.channel = channel;
         this.meters = meters;
-        this.blocks = meters.counter("deliver_client_blocks_received", "channel", channel.name());
-        this.connected = meters.gauge("deliver_client_connected", "channel", channel.name());
-        this.behind = meters.gauge("deliver_client_orderers_ahead", "channel", channel.name());
+        this.blocks = DELIVER_CLIENT_BLOCKS_RECEIVED.in(meters, channel.name());
+        this.connected = DELIVER_CLIENT_CONNECTED.in(meters, channel.name());
+        this.behind = DELIVER_CLIENT_ORDERERS_AHEAD.in(meters, channel.name());
     }
 
     void passed() {
@@ -33,7 +38,6 @@ final class DeliverMetrics {
     }
 
     void failed(String reason) {
-        meters.counter("deliver_client_failures", "channel", channel.name(), "reason", reason)
-                .increment();
+        DELIVER_CLIENT_FAILURES.in(meters, channel.name(), reason).increment();
     }
 }

@@ -1,5 +1,8 @@
 package dev.grapevine.simulation.bench;
 
+import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_BLOCKS_RECEIVED;
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_COMM_MESSAGES_SENT;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.discovery.DiscoveryConfig;
@@ -257,10 +260,10 @@ final class BenchNetwork implements AutoCloseable {
 
         @Override
         public Counter counter(String name, String... labels) {
-            if (name.equals("gossip_comm_messages_sent")) {
+            if (name.equals(GOSSIP_COMM_MESSAGES_SENT.name())) {
                 return sent::add;
             }
-            return name.equals("gossip_blocks_received")
+            return name.equals(GOSSIP_BLOCKS_RECEIVED.name())
                             && Arrays.asList(labels).contains("pull")
                     ? pulled::add
                     : NONE.counter(name, labels);

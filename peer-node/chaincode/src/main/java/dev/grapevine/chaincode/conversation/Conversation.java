@@ -1,5 +1,10 @@
 package dev.grapevine.chaincode.conversation;
 
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_EXECUTE_TIMEOUTS;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_SHIM_REQUESTS_COMPLETED;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_SHIM_REQUESTS_RECEIVED;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_SHIM_REQUEST_DURATION;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RetryLaterException;
@@ -138,14 +143,11 @@ public final class Conversation implements ChaincodeStream.Transaction {
 
     private void answer(ChaincodeMessage request) {
         long begun = System.nanoTime();
-        stream.meters()
-                .counter(
-                        "chaincode_shim_requests_received",
-                        "type",
+        CHAINCODE_SHIM_REQUESTS_RECEIVED
+                .in(
+                        stream.meters(),
                         request.getType().name(),
-                        "channel",
                         invocation.channelName(),
-                        "chaincode",
                         stream.id().text())
                 .increment();
         serve(request, begun);
@@ -220,18 +222,16 @@ public final class Conversation implements ChaincodeStream.Transaction {
     }
 
     private void count(ChaincodeMessage request, boolean success, long begun) {
-        String[] labels = {
-            "type",
-            request.getType().name(),
-            "channel",
-            invocation.channelName(),
-            "chaincode",
-            stream.id().text(),
-            "success",
-            Boolean.toString(success)
-        };
-        stream.meters().counter("chaincode_shim_requests_completed", labels).increment();
-        stream.meters().histogram("chaincode_shim_request_duration", labels).observe((System.nanoTime() - begun) / 1e9);
+        String type = request.getType().name();
+        String channel = invocation.channelName();
+        String chaincode = stream.id().text();
+        String succeeded = Boolean.toString(success);
+        CHAINCODE_SHIM_REQUESTS_COMPLETED
+                .in(stream.meters(), type, channel, chaincode, succeeded)
+                .increment();
+        CHAINCODE_SHIM_REQUEST_DURATION
+                .in(stream.meters(), type, channel, chaincode, succeeded)
+                .observe((System.nanoTime() - begun) / 1e9);
     }
 
     private void call(ChaincodeMessage request, long begun) {
@@ -259,12 +259,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
     private void timeOut() {
         if (!last.isDone()) {
             stream.answered(false);
-            stream.meters()
-                    .counter(
-                            "chaincode_execute_timeouts",
-                            "chaincode",
-                            stream.id().text())
-                    .increment();
+            CHAINCODE_EXECUTE_TIMEOUTS.in(stream.meters(), stream.id().text()).increment();
             fail(ChaincodeStream.TIMEOUT);
         }
     }

@@ -1,5 +1,10 @@
 package dev.grapevine.chaincode.endorse;
 
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_CHAINCODE_INSTANTIATION_FAILURES;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_DUPLICATE_TRANSACTION_FAILURES;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_ACL_FAILURES;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_SIMULATION_FAILURES;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
@@ -82,7 +87,7 @@ public final class Endorser {
 
     private void requireNew(UnpackedProposal call, EndorsingChannel channel) {
         if (channel.hasTransaction(ByteString.copyFromUtf8(call.transactionId()))) {
-            ports.metrics().failed("endorser_duplicate_transaction_failures", call);
+            ports.metrics().failed(ENDORSER_DUPLICATE_TRANSACTION_FAILURES, call);
             throw new ProposalException("duplicate transaction found [" + call.transactionId() + "]. Creator ["
                     + Hex.of(call.signature().getCreator()) + "]");
         }
@@ -92,7 +97,7 @@ public final class Endorser {
         ports.access()
                 .checkRight(call.channel(), "peer/Propose", call.creator().identity())
                 .ifPresent(why -> {
-                    ports.metrics().failed("endorser_proposal_acl_failures", call);
+                    ports.metrics().failed(ENDORSER_PROPOSAL_ACL_FAILURES, call);
                     throw new ProposalException(why.detail());
                 });
     }
@@ -121,7 +126,7 @@ public final class Endorser {
         try {
             chaincode = execution.proposed(channel, simulator);
         } catch (EndorsementException e) {
-            ports.metrics().failed("endorser_chaincode_instantiation_failures", call);
+            ports.metrics().failed(ENDORSER_CHAINCODE_INSTANTIATION_FAILURES, call);
             return refusal("make sure the chaincode " + call.chaincode() + " has been successfully defined on channel "
                     + call.channel() + " and try again: " + e.text());
         }
@@ -139,7 +144,7 @@ public final class Endorser {
                 }
                 return withPlugin(builder.build(last, channel, simulator), plugin, call);
             } catch (EndorsementException e) {
-                ports.metrics().failed("endorser_proposal_simulation_failures", call);
+                ports.metrics().failed(ENDORSER_PROPOSAL_SIMULATION_FAILURES, call);
                 return Answer.refusal(e.text());
             }
         });
@@ -148,12 +153,12 @@ public final class Endorser {
     /** A definition may name an endorsement plugin that Go peers load; this peer has only the built-in plugin. */
     private Answer withPlugin(Answer answer, String plugin, UnpackedProposal call) {
         if (answer.isSuccess() && !plugin.equals(ChaincodeParameters.ENDORSEMENT_PLUGIN)) {
-            ports.metrics().failed("endorser_endorsement_failures", call, "chaincodeerror", "false");
+            ports.metrics().notEndorsed(call, /* chaincodeError= */ false);
             return Answer.refusal("endorsing with plugin failed: plugin with name " + plugin
                     + " could not be used: plugin with name " + plugin + " wasn't found");
         }
         if (answer.isClientError() && !call.channel().isEmpty()) {
-            ports.metrics().failed("endorser_endorsement_failures", call, "chaincodeerror", "true");
+            ports.metrics().notEndorsed(call, /* chaincodeError= */ true);
         }
         return answer;
     }

@@ -1,10 +1,16 @@
 package dev.grapevine.chaincode.endorse;
 
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_ENDORSEMENT_FAILURES;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSALS_RECEIVED;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_DURATION;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_SIMULATION_FAILURES;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_VALIDATION_FAILURES;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_SUCCESSFUL_PROPOSALS;
+
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.cache.LabelLimit;
-import java.util.ArrayList;
-import java.util.List;
+import dev.grapevine.proto.metrics.Metric;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 
@@ -19,12 +25,12 @@ public final class EndorserMetrics {
 
     /** A proposal has come. */
     public void received() {
-        meters.counter("endorser_proposals_received").increment();
+        ENDORSER_PROPOSALS_RECEIVED.in(meters).increment();
     }
 
     /** A proposal was malformed, or not signed by a member of its channel. */
     public void invalid() {
-        meters.counter("endorser_proposal_validation_failures").increment();
+        ENDORSER_PROPOSAL_VALIDATION_FAILURES.in(meters).increment();
     }
 
     /**
@@ -35,9 +41,10 @@ public final class EndorserMetrics {
      */
     public void answered(UnpackedProposal proposal, boolean success, long begun) {
         if (success) {
-            meters.counter("endorser_successful_proposals").increment();
+            ENDORSER_SUCCESSFUL_PROPOSALS.in(meters).increment();
         }
-        meters.histogram("endorser_proposal_duration", labels(proposal, "success", Boolean.toString(success)))
+        ENDORSER_PROPOSAL_DURATION
+                .in(meters, proposal.channel(), chaincode(proposal), Boolean.toString(success))
                 .observe((System.nanoTime() - begun) / 1e9);
     }
 
@@ -52,9 +59,9 @@ public final class EndorserMetrics {
             boolean unchanged = sent != null
                     && sent.getResponse().getStatus() == answer.response().getStatus();
             if (sent == null) {
-                failed("endorser_endorsement_failures", proposal, "chaincodeerror", "false");
+                notEndorsed(proposal, /* chaincodeError= */ false);
             } else if (!unchanged) {
-                failed("endorser_proposal_simulation_failures", proposal);
+                failed(ENDORSER_PROPOSAL_SIMULATION_FAILURES, proposal);
             }
             answered(
                     proposal,
@@ -63,15 +70,19 @@ public final class EndorserMetrics {
         });
     }
 
-    /** Counts a failure under Fabric's name for its kind, by channel, chaincode and further labels. */
-    void failed(String name, UnpackedProposal proposal, String... more) {
-        meters.counter(name, labels(proposal, more)).increment();
+    /** Counts a failure in a metric whose labels are the channel and the chaincode. */
+    void failed(Metric<Meters.Counter> metric, UnpackedProposal proposal) {
+        metric.in(meters, proposal.channel(), chaincode(proposal)).increment();
     }
 
-    private String[] labels(UnpackedProposal proposal, String... more) {
-        List<String> labels = new ArrayList<>(List.of(
-                "channel", proposal.channel(), "chaincode", names.label(proposal.channel(), proposal.chaincode())));
-        labels.addAll(List.of(more));
-        return labels.toArray(String[]::new);
+    /** Counts a proposal that was simulated but not endorsed. */
+    void notEndorsed(UnpackedProposal proposal, boolean chaincodeError) {
+        ENDORSER_ENDORSEMENT_FAILURES
+                .in(meters, proposal.channel(), chaincode(proposal), Boolean.toString(chaincodeError))
+                .increment();
+    }
+
+    private String chaincode(UnpackedProposal proposal) {
+        return names.label(proposal.channel(), proposal.chaincode());
     }
 }

@@ -1,10 +1,17 @@
 package dev.grapevine.chaincode.launch;
 
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_CONNECTED;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_LAUNCH_DURATION;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_LAUNCH_FAILURES;
+import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_LAUNCH_TIMEOUTS;
+
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.launch.LaunchStatus.Phase;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.metrics.Metric;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -216,7 +223,7 @@ final class PackageRunner {
     }
 
     private void timedOut(Launch current) {
-        failed(current, timeout(), "chaincode_launch_timeouts");
+        failed(current, timeout(), CHAINCODE_LAUNCH_TIMEOUTS);
     }
 
     private LaunchException timeout() {
@@ -229,13 +236,13 @@ final class PackageRunner {
     }
 
     private void failed(Launch current, Throwable error) {
-        failed(current, error, "chaincode_launch_failures");
+        failed(current, error, CHAINCODE_LAUNCH_FAILURES);
     }
 
-    private void failed(Launch current, Throwable error, String counter) {
+    private void failed(Launch current, Throwable error, Metric<Meters.Counter> counter) {
         LaunchException cause = LaunchException.of("error starting container: error starting container", error);
         measure(current, false);
-        context.meters().counter(counter, "chaincode", id.text()).increment();
+        counter.in(context.meters(), id.text()).increment();
         Duration wait = backoff.afterFailure(current.longestBackoff());
         recover(current, cause, wait.compareTo(build.untilRetry()) > 0 ? wait : build.untilRetry());
     }
@@ -305,8 +312,8 @@ final class PackageRunner {
     }
 
     private void measure(Launch current, boolean success) {
-        context.meters()
-                .histogram("chaincode_launch_duration", "chaincode", id.text(), "success", Boolean.toString(success))
+        CHAINCODE_LAUNCH_DURATION
+                .in(context.meters(), id.text(), Boolean.toString(success))
                 .observe((loop.nanoTime() - current.begun) / 1e9);
     }
 
@@ -316,7 +323,7 @@ final class PackageRunner {
 
     private void connected(@Nullable ChaincodeStream open) {
         stream = open;
-        context.meters().gauge("chaincode_connected", "chaincode", id.text()).set(open == null ? 0 : 1);
+        CHAINCODE_CONNECTED.in(context.meters(), id.text()).set(open == null ? 0 : 1);
         publish();
     }
 

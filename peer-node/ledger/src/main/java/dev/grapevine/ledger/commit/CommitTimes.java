@@ -1,5 +1,10 @@
 package dev.grapevine.ledger.commit;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKSTORAGE_AND_PVTDATA_COMMIT_TIME;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKSTORAGE_COMMIT_TIME;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCK_PROCESSING_TIME;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_STATEDB_COMMIT_TIME;
+
 import dev.grapevine.proto.Meters;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +26,10 @@ final class CommitTimes {
     private long phaseStart;
 
     CommitTimes(String channel, Meters meters) {
-        this.processing = meters.histogram("ledger_block_processing_time", "channel", channel);
-        this.state = meters.histogram("ledger_statedb_commit_time", "channel", channel);
-        this.block = meters.histogram("ledger_blockstorage_commit_time", "channel", channel);
-        this.blockAndPrivateData = meters.histogram("ledger_blockstorage_and_pvtdata_commit_time", "channel", channel);
+        this.processing = LEDGER_BLOCK_PROCESSING_TIME.in(meters, channel);
+        this.state = LEDGER_STATEDB_COMMIT_TIME.in(meters, channel);
+        this.block = LEDGER_BLOCKSTORAGE_COMMIT_TIME.in(meters, channel);
+        this.blockAndPrivateData = LEDGER_BLOCKSTORAGE_AND_PVTDATA_COMMIT_TIME.in(meters, channel);
     }
 
     void beginGroup() {

@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.commit;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_APPENDED_BYTES;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_WAL_SYNCS;
+
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.Tip;
@@ -81,8 +84,8 @@ final class Committer implements AutoCloseable {
         this.sync = sync;
         this.report = report;
         this.written = chain.tip();
-        this.syncs = meters.counter("ledger_wal_syncs", "channel", channel);
-        this.bytes = meters.counter("ledger_appended_bytes", "channel", channel);
+        this.syncs = LEDGER_WAL_SYNCS.in(meters, channel);
+        this.bytes = LEDGER_APPENDED_BYTES.in(meters, channel);
         this.times = new CommitTimes(channel, meters);
         this.thread = new Thread(this::run, "ledger-" + channel);
         thread.setDaemon(true);

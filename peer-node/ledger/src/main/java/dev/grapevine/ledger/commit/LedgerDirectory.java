@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.commit;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_DAMAGED;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
@@ -199,7 +201,7 @@ public final class LedgerDirectory implements AutoCloseable {
             return ledger;
         } catch (LedgerException e) {
             if (e.damage().isPresent()) {
-                meters.gauge("ledger_damaged", "channel", channel.name()).set(1);
+                LEDGER_DAMAGED.in(meters, channel.name()).set(1);
             }
             throw e;
         }

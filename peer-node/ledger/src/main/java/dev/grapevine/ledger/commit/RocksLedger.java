@@ -1,5 +1,10 @@
 package dev.grapevine.ledger.commit;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_DAMAGED;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VALIDATED_HEIGHT;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VALIDATION_STOPPED;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.audit.LedgerAudit;
@@ -74,9 +79,9 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.chain = new Chain(store);
         this.tip = chain.tip();
         this.trusted = chain.trusted();
-        this.heightGauge = meters.gauge("ledger_blockchain_height", "channel", channel.name());
-        this.validatedHeight = meters.gauge("ledger_validated_height", "channel", channel.name());
-        this.validationStopped = meters.gauge("ledger_validation_stopped", "channel", channel.name());
+        this.heightGauge = LEDGER_BLOCKCHAIN_HEIGHT.in(meters, channel.name());
+        this.validatedHeight = LEDGER_VALIDATED_HEIGHT.in(meters, channel.name());
+        this.validationStopped = LEDGER_VALIDATION_STOPPED.in(meters, channel.name());
         this.validation = settings == null
                 ? null
                 : new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
@@ -89,7 +94,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
                 ? (next, validated) -> store.write(next.block().block())
                 : validation;
         this.committer = new Committer(channel.name(), store, chain, writer, sync, meters, this::report);
-        Meters.Gauge damaged = meters.gauge("ledger_damaged", "channel", channel.name());
+        Meters.Gauge damaged = LEDGER_DAMAGED.in(meters, channel.name());
         store.damage().watch(() -> damaged.set(store.damage().finding().isPresent() ? 1 : 0));
         heightGauge.set((double) tip.height());
         validatedHeight.set((double) validatedHeight());

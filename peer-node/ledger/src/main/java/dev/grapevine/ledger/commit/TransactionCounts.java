@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.commit;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_TRANSACTION_COUNT;
+
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -46,15 +48,6 @@ final class TransactionCounts {
     }
 
     private Meters.Counter counter(String type, String chaincode, TxValidationCode code) {
-        return meters.counter(
-                "ledger_transaction_count",
-                "channel",
-                channel.name(),
-                "transaction_type",
-                type,
-                "chaincode",
-                chaincode,
-                "validation_code",
-                code.name());
+        return LEDGER_TRANSACTION_COUNT.in(meters, channel.name(), type, chaincode, code.name());
     }
 }

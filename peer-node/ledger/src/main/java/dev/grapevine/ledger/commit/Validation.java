@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.commit;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERDICT_DIFFERENCES;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.BlockValidator;
@@ -88,8 +90,7 @@ final class Validation implements BlockWriter {
             Meters meters,
             Supplier<Instant> clock,
             Consumer<List<ValidatedBlock>> listener) {
-        this.claims =
-                new ClaimComparison(channel, meters.counter("ledger_verdict_differences", "channel", channel.name()));
+        this.claims = new ClaimComparison(channel, LEDGER_VERDICT_DIFFERENCES.in(meters, channel.name()));
         this.counts = new TransactionCounts(channel, meters);
         this.channel = channel;
         this.chain = chain;

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.index;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_INDEXES_BUILDING;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.IndexCatalog;
@@ -59,7 +61,7 @@ public final class ChannelIndexes implements AutoCloseable {
         this.batchSize = settings.batchSize();
         this.reports = new QueryReports(channel, meters);
         this.builds = builds;
-        this.building = meters.gauge("ledger_indexes_building", "channel", channel.name());
+        this.building = LEDGER_INDEXES_BUILDING.in(meters, channel.name());
         this.catalog = new IndexCatalog(state.chain().use(IndexNotes::declarations), this::build);
         MaintainedIndexes maintained = new MaintainedIndexes(state, this::resume);
         this.builder = new IndexBuilder(channel, state, catalog, maintained);

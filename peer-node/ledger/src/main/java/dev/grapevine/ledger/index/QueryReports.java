@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.index;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_QUERIES;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_QUERY_DOCUMENTS_READ;
+
 import dev.grapevine.ledger.query.QueryExecution;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
@@ -39,9 +42,10 @@ final class QueryReports {
 
     private void count(String chaincode, QueryExecution execution) {
         String access = execution.access().word();
-        String[] labels = {"channel", channel.name(), "chaincode", chaincode, "access", access};
-        meters.counter("ledger_queries", labels).increment();
-        meters.counter("ledger_query_documents_read", labels).add(execution.documentsRead());
+        LEDGER_QUERIES.in(meters, channel.name(), chaincode, access).increment();
+        LEDGER_QUERY_DOCUMENTS_READ
+                .in(meters, channel.name(), chaincode, access)
+                .add(execution.documentsRead());
     }
 
     void report(Space space, QueryExecution execution) {

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_LATE;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -75,7 +77,7 @@ public final class PrivateTables implements StateParticipant {
         this.clock = clock;
         this.quietSince = clock.get();
         this.pushed = new TransientStore(channel, chain, meters);
-        this.late = meters.counter("privdata_late", "channel", channel.name());
+        this.late = PRIVDATA_LATE.in(meters, channel.name());
         count();
     }
 

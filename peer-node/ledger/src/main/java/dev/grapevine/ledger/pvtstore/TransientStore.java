@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_TRANSIENT_BYTES;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -68,7 +70,7 @@ final class TransientStore {
 
     TransientStore(ChannelId channel, BlockStore chain, Meters meters) {
         this.chain = chain;
-        this.bytes = meters.gauge("privdata_transient_bytes", "channel", channel.name());
+        this.bytes = PRIVDATA_TRANSIENT_BYTES.in(meters, channel.name());
     }
 
     /** Counts the stored bytes, after the chain's store was opened. */

@@ -1,5 +1,10 @@
 package dev.grapevine.peer.agreement;
 
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_AGREED_HEIGHT;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_FORKED;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_ORGANISATION_DIFFERS;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_PEER_VERDICT_DIFFERENCES;
+
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.peer.agreement.PeerComparison.Match;
 import dev.grapevine.peer.agreement.PeerComparison.Notes;
@@ -237,13 +242,8 @@ public final class AgreementWatch {
     }
 
     private void count(Disagreement entry) {
-        ports.meters()
-                .counter(
-                        "ledger_peer_verdict_differences",
-                        "channel",
-                        ports.channel().name(),
-                        "peer",
-                        entry.witness().name())
+        LEDGER_PEER_VERDICT_DIFFERENCES
+                .in(ports.meters(), ports.channel().name(), entry.witness().name())
                 .increment();
     }
 
@@ -307,13 +307,16 @@ public final class AgreementWatch {
     }
 
     private void setGauges(MspId organisation, long height, boolean differs) {
-        String[] labels = {"channel", ports.channel().name(), "organisation", organisation.name()};
-        ports.meters().gauge("ledger_agreed_height", labels).set((double) height);
-        ports.meters().gauge("ledger_organisation_differs", labels).set(differs ? 1 : 0);
+        LEDGER_AGREED_HEIGHT
+                .in(ports.meters(), ports.channel().name(), organisation.name())
+                .set((double) height);
+        LEDGER_ORGANISATION_DIFFERS
+                .in(ports.meters(), ports.channel().name(), organisation.name())
+                .set(differs ? 1 : 0);
     }
 
     private Meters.Gauge forkGauge() {
-        return ports.meters().gauge("ledger_forked", "channel", ports.channel().name());
+        return LEDGER_FORKED.in(ports.meters(), ports.channel().name());
     }
 
     private long now() {

@@ -1,0 +1,67 @@
+package dev.grapevine.proto.metrics;
+
+import dev.grapevine.proto.Meters.Counter;
+import dev.grapevine.proto.Meters.Histogram;
+
+/** The metrics of the calls and connections of the gRPC server. */
+public final class GrpcMetrics {
+    static final MetricSection SECTION = new MetricSection("gRPC server");
+
+    public static final Metric<Counter> GRPC_SERVER_UNARY_REQUESTS_RECEIVED = SECTION.counter(
+                    "grpc.server.unary_requests_received")
+            .labels("service", "method")
+            .alsoInFabric()
+            .describedAs("Unary calls received on `peer.listenAddress`.");
+
+    public static final Metric<Counter> GRPC_SERVER_STREAM_REQUESTS_RECEIVED = SECTION.counter(
+                    "grpc.server.stream_requests_received")
+            .labels("service", "method")
+            .alsoInFabric()
+            .describedAs("Streaming calls received on `peer.listenAddress`.");
+
+    public static final Metric<Counter> GRPC_SERVER_UNARY_REQUESTS_COMPLETED = SECTION.counter(
+                    "grpc.server.unary_requests_completed")
+            .labels("service", "method", "code")
+            .alsoInFabric()
+            .describedAs("Unary calls that have ended.");
+
+    public static final Metric<Counter> GRPC_SERVER_STREAM_REQUESTS_COMPLETED = SECTION.counter(
+                    "grpc.server.stream_requests_completed")
+            .labels("service", "method", "code")
+            .alsoInFabric()
+            .describedAs("Streaming calls that have ended.");
+
+    public static final Metric<Histogram> GRPC_SERVER_UNARY_REQUEST_DURATION = SECTION.histogram(
+                    "grpc.server.unary_request_duration")
+            .labels("service", "method", "code")
+            .alsoInFabric()
+            .describedAs("Seconds from the start of a unary call to its end.");
+
+    public static final Metric<Histogram> GRPC_SERVER_STREAM_REQUEST_DURATION = SECTION.histogram(
+                    "grpc.server.stream_request_duration")
+            .labels("service", "method", "code")
+            .alsoInFabric()
+            .describedAs("Seconds from the start of a streaming call to its end.");
+
+    public static final Metric<Counter> GRPC_SERVER_STREAM_MESSAGES_RECEIVED = SECTION.counter(
+                    "grpc.server.stream_messages_received")
+            .labels("service", "method")
+            .alsoInFabric()
+            .describedAs("Messages received in streaming calls.");
+
+    public static final Metric<Counter> GRPC_SERVER_STREAM_MESSAGES_SENT = SECTION.counter(
+                    "grpc.server.stream_messages_sent")
+            .labels("service", "method")
+            .alsoInFabric()
+            .describedAs("Messages sent in streaming calls.");
+
+    public static final Metric<Counter> GRPC_COMM_CONN_OPENED = SECTION.counter("grpc.comm.conn_opened")
+            .alsoInFabric()
+            .describedAs("Inbound connections that were opened on `peer.listenAddress`.");
+
+    public static final Metric<Counter> GRPC_COMM_CONN_CLOSED = SECTION.counter("grpc.comm.conn_closed")
+            .alsoInFabric()
+            .describedAs("Inbound connections that were closed on `peer.listenAddress`.");
+
+    private GrpcMetrics() {}
+}
