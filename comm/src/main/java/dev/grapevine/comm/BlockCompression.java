@@ -1,6 +1,7 @@
 package dev.grapevine.comm;
 
 import dev.grapevine.proto.Capability;
+import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.compression.CompressedFrame;
 import dev.grapevine.proto.time.Workers;
@@ -70,7 +71,12 @@ final class BlockCompression {
 
     /** Calls {@code done} with the message, or with the reason why there is none. */
     void expand(CompressedFrame frame, BiConsumer<@Nullable SignedGossipMessage, @Nullable Throwable> done) {
-        add(new Task(frame::expand, done));
+        add(new Task(frame::expand, (message, fault) -> {
+            if (fault != null && !(fault instanceof MalformedMessageException)) {
+                LOG.error("An expansion failed unexpectedly, so its blocks are fetched again", fault);
+            }
+            done.accept(message, fault);
+        }));
     }
 
     private void add(Task task) {

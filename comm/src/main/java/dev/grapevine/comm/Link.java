@@ -5,7 +5,6 @@ import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.compression.CompressedFrame;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A stream whose peer has proven its identity. */
@@ -200,10 +199,10 @@ final class Link implements FrameStream.Listener {
         int charge = frame.size() + compressed.expandedSize();
         intake.begin(charge);
         compression.expand(compressed, (message, fault) -> {
-            if (message == null) {
+            if (fault instanceof MalformedMessageException refusal) {
                 intake.end(charge);
-                malformed(Objects.requireNonNull(fault));
-            } else if (state == State.ENDED) {
+                malformed(refusal);
+            } else if (message == null || state == State.ENDED) {
                 intake.end(charge);
             } else {
                 owner.received(this, message, charge);
@@ -213,7 +212,7 @@ final class Link implements FrameStream.Listener {
         intake.next();
     }
 
-    private void malformed(Throwable fault) {
+    private void malformed(MalformedMessageException fault) {
         if (state != State.ENDED) {
             end("malformed");
             peer.stream().abort("malformed envelope");

@@ -12,12 +12,16 @@ import dev.grapevine.proto.compression.CompressedBytes;
 import dev.grapevine.proto.compression.CompressedFrame;
 import dev.grapevine.proto.extension.CapabilityMark;
 import dev.grapevine.proto.extension.Route;
+import dev.grapevine.proto.time.Workers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.ConnEstablish;
 import org.hyperledger.fabric.protos.gossip.DataMessage;
@@ -210,5 +214,28 @@ class BlockCompressionTest {
         node.loop.execute(() -> List.copyOf(releases).forEach(Runnable::run));
         world.settle();
         assertThat(node.received).hasSize(8);
+    }
+
+    @Test
+    void aLocalFailureOfAnExpansionIsNotBlamedOnTheSender() {
+        AtomicBoolean failsOnce = new AtomicBoolean();
+        world.workers = real -> new Workers() {
+            @Override
+            public <T> void submit(boolean first, Callable<T> work, BiConsumer<T, Throwable> done) {
+                Callable<T> failing = () -> {
+                    throw new IllegalStateException("a bug of the receiver");
+                };
+                real.submit(first, failsOnce.getAndSet(false) ? failing : work, done);
+            }
+        };
+        World.Node receiver = world.node("receiver");
+        FrameStream stream = link(receiver, Capability.REVISION);
+
+        failsOnce.set(true);
+        send(stream, frame(compressed(BLOCK)));
+        send(stream, frame(compressed(BLOCK)));
+
+        assertThat(receiver.rejected("malformed-envelope")).isZero();
+        assertThat(receiver.received).hasSize(1);
     }
 }
