@@ -1,27 +1,10 @@
 package dev.grapevine.cli;
 
-import dev.grapevine.cli.chaincode.ChaincodeCommand;
-import dev.grapevine.cli.channel.ChannelCommand;
-import dev.grapevine.cli.channel.PeersCommand;
-import dev.grapevine.cli.channel.SubmitCommand;
-import dev.grapevine.cli.cluster.AskCommand;
-import dev.grapevine.cli.cluster.ClusterCommand;
-import dev.grapevine.cli.cluster.EventCommand;
-import dev.grapevine.cli.cluster.LeaseCommand;
-import dev.grapevine.cli.data.DataCommand;
-import dev.grapevine.cli.demo.DemoCommand;
-import dev.grapevine.cli.inspect.InspectCommand;
-import dev.grapevine.cli.ledger.LedgerCommand;
-import dev.grapevine.cli.ledger.SnapshotCommand;
-import dev.grapevine.cli.material.CryptoCommand;
-import dev.grapevine.cli.node.DoctorCommand;
-import dev.grapevine.cli.node.NodeCommand;
-import dev.grapevine.cli.node.OrdererCommand;
 import dev.grapevine.cli.node.PeerProgram;
-import dev.grapevine.cli.verify.VerifyCommand;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
@@ -37,39 +20,34 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class)
 public final class Grapevine {
-    private static final List<Class<?>> COMMANDS = List.of(
-            DemoCommand.class,
-            Laboratory.Bench.class,
-            NodeCommand.class,
-            DoctorCommand.class,
-            OrdererCommand.class,
-            CryptoCommand.class,
-            ChannelCommand.class,
-            PeersCommand.class,
-            ChaincodeCommand.class,
-            LedgerCommand.class,
-            SnapshotCommand.class,
-            SubmitCommand.class,
-            DataCommand.class,
-            ClusterCommand.class,
-            EventCommand.class,
-            AskCommand.class,
-            LeaseCommand.class,
-            Laboratory.Simulate.class,
-            Laboratory.Sweep.class,
-            InspectCommand.class,
-            VerifyCommand.class);
+    private static final List<Class<?>> COMMANDS = Stream.of(CommandGroup.values())
+            .flatMap(group -> group.commands().stream())
+            .toList();
 
-    @Spec
-    private CommandSpec spec;
+    @Command(name = "version", description = "Print the version.", mixinStandardHelpOptions = true)
+    static final class Version implements Runnable {
+        @Spec
+        private CommandSpec spec;
+
+        @Override
+        public void run() {
+            spec.commandLine().printVersionHelp(spec.commandLine().getOut());
+        }
+    }
 
     @Command(
             name = "completion",
             description = "Print a completion script for bash and zsh.",
             mixinStandardHelpOptions = true)
-    void completion() {
-        spec.commandLine().getOut().print(AutoComplete.bash(spec.name(), newCommandLine()));
-        spec.commandLine().getOut().flush();
+    static final class Completion implements Runnable {
+        @Spec
+        private CommandSpec spec;
+
+        @Override
+        public void run() {
+            spec.commandLine().getOut().print(AutoComplete.bash(spec.root().name(), newCommandLine()));
+            spec.commandLine().getOut().flush();
+        }
     }
 
     public static void main(String[] arguments) {
@@ -159,7 +137,7 @@ public final class Grapevine {
         return command;
     }
 
-    private static String name(Class<?> type) {
+    static String name(Class<?> type) {
         return type.getAnnotation(Command.class).name();
     }
 
@@ -169,6 +147,8 @@ public final class Grapevine {
         command.addSubcommand(new CommandLine.HelpCommand());
         FailureReport failures = new FailureReport();
         command.registerConverter(String.class, new ArgumentText())
+                .registerConverter(Duration.class, new DurationText())
+                .setHelpFactory(new GroupedHelp.Factory())
                 .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler(failures)

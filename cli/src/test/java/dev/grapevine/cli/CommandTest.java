@@ -3,6 +3,7 @@ package dev.grapevine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,48 @@ class CommandTest {
         assertThat(help.out()).contains("Usage: grapevine", "inspect");
         assertThat(version.out()).startsWith("grapevine ").doesNotContain("${");
         assertThat(CommandRun.of("channel", "join", "--version").out()).isEqualTo(version.out());
+    }
+
+    @Test
+    void versionIsACommandToo() {
+        assertThat(CommandRun.of("version")).isEqualTo(CommandRun.of("--version"));
+    }
+
+    @Test
+    void helpGroupsTheCommands() {
+        assertThat(CommandRun.of("--help").out())
+                .containsSubsequence(
+                        "Peer:\n  node ",
+                        "Channels and ledgers:\n  channel ",
+                        "Cluster:\n  cluster ",
+                        "Development:\n  demo ",
+                        "Other:\n  version ",
+                        "  help ");
+    }
+
+    @Test
+    void helpShowsAnAliasOnlyInTheDescription() {
+        assertThat(CommandRun.of("chaincode", "query", "--help").out())
+                .contains("-n, --chaincode=NAME", "Alias: --name.")
+                .containsOnlyOnce("--name");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 30000, 30", "010, 10000, 10", "0, 0, 0", "1m30s, 90000, 90", "1.5s, 1500, 2", "1ns, 1, 1"})
+    void aTimeIsSecondsOrAGoDurationAndIsNeverRoundedDown(String text, long millis, int seconds) {
+        Duration duration = new DurationText().convert(text);
+
+        assertThat(DurationText.millis(duration)).isEqualTo(millis);
+        assertThat(DurationText.seconds(duration)).isEqualTo(seconds);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"soon", "1d", "1.5", "9223372036854775807"})
+    void aMalformedTimeIsWrongUsage(String text) {
+        CommandRun run = CommandRun.of("lease", "take", "job", "--duration", text);
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("--duration", "'" + text + "' is neither a duration such as 500ms");
     }
 
     @Test

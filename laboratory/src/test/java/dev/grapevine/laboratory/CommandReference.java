@@ -30,6 +30,21 @@ final class CommandReference {
                 .forEach(each -> collect(each, found));
     }
 
+    /** Returns the page with fresh sections. It keeps the introduction, and each section from its example on. */
+    static String updated(String page) {
+        List<String> old = List.of(page.split("\n(?=## `)"));
+        List<String> parts = new ArrayList<>(old.subList(0, 1));
+        for (CommandSpec command : commands()) {
+            String examples = old.stream()
+                    .filter(part -> part.startsWith(heading(command)) && part.contains("```"))
+                    .map(part -> part.substring(part.indexOf("```")))
+                    .findFirst()
+                    .orElse("");
+            parts.add(section(command).stripTrailing() + "\n\n" + examples);
+        }
+        return String.join("\n", parts);
+    }
+
     static String heading(CommandSpec command) {
         return "## `" + command.qualifiedName() + "`\n";
     }

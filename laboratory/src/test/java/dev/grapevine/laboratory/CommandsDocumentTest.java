@@ -2,20 +2,34 @@ package dev.grapevine.laboratory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** docs/commands.md tells of every command exactly what its help tells, and has an example. */
+/**
+ * docs/commands.md describes every command exactly as its help does, and has an example. With
+ * {@code -Dgenerate=true}, the test first rewrites the descriptions and tables, and sorts the sections.
+ */
 class CommandsDocumentTest {
+    private static final Path PAGE = Checkout.path("docs/commands.md");
+
     private final String document = read();
+
+    @BeforeAll
+    static void generate() throws IOException {
+        if (Boolean.getBoolean("generate")) {
+            Files.writeString(PAGE, CommandReference.updated(read()));
+        }
+    }
 
     private static String read() {
         try {
-            return Files.readString(Path.of("..", "docs", "commands.md"));
+            return Files.readString(PAGE);
         } catch (IOException e) {
             throw new AssertionError("docs/commands.md is missing", e);
         }

@@ -20,7 +20,7 @@ final class CallOptions {
     private static final String NULL_ESCAPE = "\\u0000";
 
     @Option(
-            names = {"-n", "--name"},
+            names = {"-n", "--chaincode", "--name"},
             required = true,
             paramLabel = "NAME",
             description = "The chaincode.")

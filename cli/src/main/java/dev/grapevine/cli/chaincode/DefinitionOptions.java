@@ -12,7 +12,7 @@ final class DefinitionOptions {
     static final String FIRST_VERSION = "1.0";
 
     @Option(
-            names = {"-n", "--name"},
+            names = {"-n", "--chaincode", "--name"},
             required = true,
             paramLabel = "NAME",
             description = "The chaincode's name in the channel.")

@@ -4,13 +4,13 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.LifecycleClient;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +36,12 @@ final class StartOptions {
     private @Nullable Path log;
 
     @Option(
-            names = "--wait",
-            paramLabel = "SECONDS",
+            names = {"--timeout", "--wait"},
+            paramLabel = "DURATION",
             description =
                     "Wait this long until the peer is connected to the chaincode, and fail otherwise. The default is "
-                            + WAIT_SECONDS + " with a COMMAND; without one, deploy does not wait.")
-    private @Nullable Long seconds;
+                            + WAIT_SECONDS + "s with a COMMAND; without one, deploy does not wait.")
+    private @Nullable Duration timeout;
 
     /** Refuses to take a stray word for a command. */
     void check(List<String> typed) {
@@ -56,7 +56,7 @@ final class StartOptions {
     }
 
     boolean waits() {
-        return seconds == null ? hasCommand() : seconds > 0;
+        return timeout == null ? hasCommand() : timeout.compareTo(Duration.ZERO) > 0;
     }
 
     /** Starts the command and waits until it listens, so that a chaincode that cannot run changes nothing in the channel. */
@@ -70,7 +70,7 @@ final class StartOptions {
         if (!listens) {
             local.stop();
             throw new CommandFailure("the chaincode's command does not listen at " + connection.address() + " after "
-                    + timeout() + " s and was stopped; its output is in " + local.log());
+                    + GoDuration.text(timeout()) + " and was stopped; its output is in " + local.log());
         }
         return local;
     }
@@ -92,7 +92,7 @@ final class StartOptions {
             String fault = status(lifecycle, name, packageId).getFault();
             throw new CommandFailure((fault.isEmpty() ? "" : fault + "\n  ") + "chaincode " + name
                     + " is deployed with the package id " + packageId + ", but the peer is not connected after "
-                    + timeout() + " s"
+                    + GoDuration.text(timeout())
                     + local.map(started -> "; its command was stopped, and the output is in " + started.log())
                             .orElse(""));
         }
@@ -113,14 +113,14 @@ final class StartOptions {
                 .orElse(ChaincodeStatus.getDefaultInstance());
     }
 
-    private long timeout() {
-        return seconds == null ? WAIT_SECONDS : seconds;
+    private Duration timeout() {
+        return timeout == null ? Duration.ofSeconds(WAIT_SECONDS) : timeout;
     }
 
     private boolean await(BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start) >= timeout()) {
+            if (Duration.ofNanos(System.nanoTime() - start).compareTo(timeout()) >= 0) {
                 return false;
             }
             LockSupport.parkNanos(POLL.toNanos());

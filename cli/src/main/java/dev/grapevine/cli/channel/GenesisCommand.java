@@ -7,7 +7,6 @@ import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.GoDuration;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,17 +115,14 @@ final class GenesisCommand implements Runnable {
 
         @Option(
                 names = "--batch-timeout",
-                paramLabel = "TIME",
+                paramLabel = "DURATION",
                 defaultValue = "2s",
                 description = "How long a block waits for more transactions, such as 500ms or 2s (${DEFAULT-VALUE}).")
-        private String timeout = "";
+        private Duration timeout;
 
         /** @throws IllegalArgumentException if Fabric would refuse these limits */
         BatchLimits batch() {
-            Duration longest = GoDuration.parse(timeout)
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            "--batch-timeout is '" + timeout + "'; it must be a duration such as 500ms, 2s or 1m"));
-            return new BatchLimits(count, bytes, preferred, longest);
+            return new BatchLimits(count, bytes, preferred, timeout);
         }
     }
 }

@@ -35,7 +35,7 @@ final class JoinCommand implements Runnable {
     /** A channel is joined either by a block or by a snapshot. */
     private static final class Beginning {
         @Option(
-                names = {"-b", "--block"},
+                names = {"-b", "--genesis", "--block"},
                 required = true,
                 paramLabel = "BLOCK",
                 description = "The channel's genesis block.")

@@ -58,15 +58,15 @@ public final class SubmitCommand implements Callable<Integer> {
     private String orderer = "";
 
     @Option(
-            names = "--count",
+            names = {"--transactions", "--count"},
             paramLabel = "N",
             defaultValue = "1",
             description = "Number of transactions (${DEFAULT-VALUE}).")
     private long count;
 
     @Option(
-            names = "--bytes",
-            paramLabel = "S",
+            names = {"--transaction-bytes", "--bytes"},
+            paramLabel = "BYTES",
             defaultValue = "1000",
             description = "Random bytes in each transaction, excluding headers and signatures (${DEFAULT-VALUE}).")
     private int bytes;
@@ -94,7 +94,8 @@ public final class SubmitCommand implements Callable<Integer> {
     public Integer call() {
         if (count < 1 || bytes < 0 || bytes > MAX_BYTES) {
             throw new ParameterException(
-                    spec.commandLine(), "--count must be at least 1 and --bytes between 0 and " + MAX_BYTES);
+                    spec.commandLine(),
+                    "--transactions must be at least 1 and --transaction-bytes between 0 and " + MAX_BYTES);
         }
         List<SigningIdentity> keys = new ArrayList<>();
         endorsers.forEach(

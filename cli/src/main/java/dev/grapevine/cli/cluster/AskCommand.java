@@ -1,6 +1,7 @@
 package dev.grapevine.cli.cluster;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.cli.DurationText;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.proto.admin.MemberQuestion;
 import dev.grapevine.proto.admin.MemberUse;
@@ -34,17 +35,17 @@ public final class AskCommand implements Callable<Integer> {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "5",
+            paramLabel = "DURATION",
+            defaultValue = "5s",
             description = "How long to wait for responses (${DEFAULT-VALUE}).")
-    private long seconds;
+    private Duration timeout;
 
     @Override
     public Integer call() {
         MemberQuestion.Builder question = MemberQuestion.newBuilder()
                 .setTopic(topic)
                 .setValue(ByteString.copyFromUtf8(value))
-                .setTimeout(Duration.ofSeconds(seconds).toMillis());
+                .setTimeout(DurationText.millis(timeout));
         MemberAnswers.print(node, MemberUse.newBuilder().setAsk(question), "there are no other members");
         return 0;
     }

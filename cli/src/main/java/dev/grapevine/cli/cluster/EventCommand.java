@@ -1,6 +1,7 @@
 package dev.grapevine.cli.cluster;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.cli.DurationText;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
@@ -31,15 +32,15 @@ public final class EventCommand {
             @Parameters(index = "1", paramLabel = "VALUE", description = "The text of the event.") String value,
             @Option(
                             names = "--time-to-live",
-                            paramLabel = "SECONDS",
-                            defaultValue = "60",
+                            paramLabel = "DURATION",
+                            defaultValue = "60s",
                             description = "The event's TTL: members that reconnect within this time still get it"
                                     + " (${DEFAULT-VALUE}).")
-                    long seconds) {
+                    Duration timeToLive) {
         MemberEvent.Builder event = MemberEvent.newBuilder()
                 .setName(name)
                 .setValue(ByteString.copyFromUtf8(value))
-                .setTimeToLive(Duration.ofSeconds(seconds).toMillis());
+                .setTimeToLive(DurationText.millis(timeToLive));
         node.tell(connection ->
                 new AdminClient(connection).useMembers(MemberUse.newBuilder().setPublish(event), word -> {}));
         node.print(Json.object().put("published", true), "published");

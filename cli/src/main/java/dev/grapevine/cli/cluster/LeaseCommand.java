@@ -2,6 +2,7 @@ package dev.grapevine.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.DurationText;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.AdminClient;
@@ -42,7 +43,7 @@ public final class LeaseCommand {
                         + " (GRAPEVINE_VOTERS).")
         private List<String> voters = List.of();
 
-        private LeaseUse.Builder to(LeaseUse.Action action, long seconds) {
+        private LeaseUse.Builder to(LeaseUse.Action action, Duration duration) {
             if (voters.isEmpty()) {
                 throw new WrongUsage("the voters are missing; give --voters (or GRAPEVINE_VOTERS)");
             }
@@ -50,7 +51,7 @@ public final class LeaseCommand {
                     .setAction(action)
                     .setName(name)
                     .addAllVoters(voters)
-                    .setDuration(Duration.ofSeconds(seconds).toMillis());
+                    .setDuration(DurationText.millis(duration));
         }
     }
 
@@ -58,11 +59,11 @@ public final class LeaseCommand {
     static final class Term {
         @Option(
                 names = "--duration",
-                paramLabel = "SECONDS",
-                defaultValue = "60",
+                paramLabel = "DURATION",
+                defaultValue = "60s",
                 description = "The lease duration: how long others must wait if the node dies (${DEFAULT-VALUE}; up to"
-                        + " 3600).")
-        private long seconds;
+                        + " 1h).")
+        private Duration duration;
     }
 
     @Command(
@@ -86,7 +87,7 @@ public final class LeaseCommand {
                             description = "The command and its arguments, after '--'.")
                     List<String> command) {
         return new LeasedCommand(
-                        node, lease.to(LeaseUse.Action.HOLD, term.seconds).build(), command)
+                        node, lease.to(LeaseUse.Action.HOLD, term.duration).build(), command)
                 .run()
                 .orElse(TAKEN);
     }
@@ -98,7 +99,7 @@ public final class LeaseCommand {
             mixinStandardHelpOptions = true)
     void take(@Mixin ConnectionOptions node, @Mixin Wanted lease, @Mixin Term term) {
         MemberWord word =
-                ask(node, lease.to(LeaseUse.Action.TAKE, term.seconds)).get(0);
+                ask(node, lease.to(LeaseUse.Action.TAKE, term.duration)).get(0);
         if (!word.getFault().isEmpty()) {
             throw new CommandFailure(refusal(word));
         }
@@ -111,7 +112,7 @@ public final class LeaseCommand {
                     + " nobody holds it.",
             mixinStandardHelpOptions = true)
     void show(@Mixin ConnectionOptions node, @Mixin Wanted lease) {
-        List<MemberWord> words = ask(node, lease.to(LeaseUse.Action.SHOW, 1));
+        List<MemberWord> words = ask(node, lease.to(LeaseUse.Action.SHOW, Duration.ofSeconds(1)));
         if (words.isEmpty()) {
             throw new CommandFailure("nobody has the lease '" + lease.name + "'");
         }

@@ -2,6 +2,7 @@ package dev.grapevine.cli.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.cli.DurationText;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.KeyText;
 import dev.grapevine.cli.ValueText;
@@ -67,17 +68,17 @@ public final class DataCommand {
             @Parameters(index = "2", paramLabel = "VALUE", description = "The value, as text.") String value,
             @Option(
                             names = "--time-to-live",
-                            paramLabel = "SECONDS",
-                            defaultValue = "0",
-                            description = "The value's TTL in seconds; 0 means that it never expires.")
-                    long seconds) {
+                            paramLabel = "DURATION",
+                            defaultValue = "0s",
+                            description = "The value's TTL; the default, 0, means that it never expires.")
+                    Duration timeToLive) {
         use(
                 node,
                 map,
                 SharedMapUse.newBuilder()
                         .setKey(key)
                         .setValue(ByteString.copyFromUtf8(value))
-                        .setTimeToLive(Duration.ofSeconds(seconds).toMillis()));
+                        .setTimeToLive(DurationText.millis(timeToLive)));
     }
 
     @Command(

@@ -51,8 +51,8 @@ public final class DemoCommand implements Callable<Integer> {
     private int blocks;
 
     @Option(
-            names = "--block-bytes",
-            paramLabel = "S",
+            names = {"--transaction-bytes", "--block-bytes"},
+            paramLabel = "BYTES",
             defaultValue = "10000",
             description = "Size in bytes of each block's single transaction (${DEFAULT-VALUE}).")
     private int blockBytes;
@@ -76,7 +76,7 @@ public final class DemoCommand implements Callable<Integer> {
     public Integer call() {
         if (peers < MIN_PEERS || peers > MAX_PEERS || blocks < MIN_BLOCKS || blockBytes < 0) {
             throw new WrongUsage("--peers must be " + MIN_PEERS + " to " + MAX_PEERS + ", --blocks at least "
-                    + MIN_BLOCKS + " and --block-bytes not negative");
+                    + MIN_BLOCKS + " and --transaction-bytes not negative");
         }
         PrintWriter out = spec.commandLine().getOut();
         DemoTable table =

@@ -75,7 +75,7 @@ final class BackupCommand implements Callable<Integer> {
         private Path directory;
 
         @Option(
-                names = {"-n", "--number"},
+                names = {"-n", "--backup", "--number"},
                 paramLabel = "N",
                 description = "The backup; by default the newest of all channels, or the newest that has --channel.")
         private @Nullable Long number;
@@ -194,9 +194,9 @@ final class BackupCommand implements Callable<Integer> {
             @Mixin Output output,
             @Mixin Selection selection,
             @Option(
-                            names = "--to",
+                            names = {"--output", "--to"},
                             required = true,
-                            paramLabel = "DIRECTORY",
+                            paramLabel = "DIR",
                             description = "The new peer.fileSystemPath.")
                     Path target) {
         Manifest restored = attempt(output, progress -> {
@@ -218,7 +218,7 @@ final class BackupCommand implements Callable<Integer> {
             @Mixin Output output,
             @Parameters(paramLabel = "BACKUPS", description = DIRECTORY) Path directory,
             @Option(
-                            names = {"-n", "--number"},
+                            names = {"-n", "--backup", "--number"},
                             required = true,
                             paramLabel = "N",
                             description = "The backup.")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** The commands that work on ledgers. Values are shown as text if they are printable, else in hexadecimal. */
 @Command(
         name = "ledger",
-        description = "Read, compare, validate, back up and repair ledgers.",
+        description = "Read, compare, validate, back up, prune and repair ledgers.",
         mixinStandardHelpOptions = true,
         subcommands = {
             BackupCommand.class,

@@ -3,6 +3,7 @@ package dev.grapevine.cli.ledger;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.DurationText;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.ConnectionOptions;
@@ -18,6 +19,7 @@ import dev.grapevine.proto.admin.RepairedLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,13 +67,13 @@ final class RepairCommand implements Callable<Integer> {
     private @Nullable Long backup;
 
     @Option(
-            names = "--wait",
-            paramLabel = "SECONDS",
-            defaultValue = "60",
+            names = {"--timeout", "--wait"},
+            paramLabel = "DURATION",
+            defaultValue = "60s",
             description =
                     "Stop waiting for other peers' private data after this long without progress (${DEFAULT-VALUE})."
                             + " The peer keeps asking afterwards.")
-    private int waitSeconds;
+    private Duration timeout;
 
     @Option(names = "--stopped", description = "Repair a stopped peer on this machine instead of calling a peer.")
     private boolean stopped;
@@ -114,10 +116,10 @@ final class RepairCommand implements Callable<Integer> {
         if ((snapshot != null && backup != null) || (only == null && (snapshot != null || backup != null))) {
             throw new WrongUsage("give either --snapshot or --backup, together with --channel");
         }
-        if (waitSeconds < 0 || (backup != null && backup < 0)) {
-            throw new WrongUsage("--wait and --backup must not be negative");
+        if (timeout.isNegative() || (backup != null && backup < 0)) {
+            throw new WrongUsage("--timeout and --backup must not be negative");
         }
-        RepairRequest.Builder request = RepairRequest.newBuilder().setWaitSeconds(waitSeconds);
+        RepairRequest.Builder request = RepairRequest.newBuilder().setWaitSeconds(DurationText.seconds(timeout));
         Optional.ofNullable(only).ifPresent(request::setChannel);
         Optional.ofNullable(snapshot).ifPresent(request::setSnapshot);
         Optional.ofNullable(backup).ifPresent(request::setBackup);

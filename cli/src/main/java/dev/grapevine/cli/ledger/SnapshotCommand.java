@@ -29,8 +29,8 @@ public final class SnapshotCommand {
             @Mixin ConnectionOptions node,
             @Mixin ChannelOption channel,
             @Option(
-                            names = {"-b", "--block"},
-                            paramLabel = "NUMBER",
+                            names = {"-b", "--block-number", "--block"},
+                            paramLabel = "N",
                             description =
                                     "The block after which to take the snapshot; by default the last committed block.")
                     long block) {
@@ -49,9 +49,9 @@ public final class SnapshotCommand {
             @Mixin ConnectionOptions node,
             @Mixin ChannelOption channel,
             @Option(
-                            names = {"-b", "--block"},
+                            names = {"-b", "--block-number", "--block"},
                             required = true,
-                            paramLabel = "NUMBER",
+                            paramLabel = "N",
                             description = "The block number of the request.")
                     long block) {
         node.tell(connection -> new SnapshotClient(connection).cancel(channel.name(), block));

@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Diagnose why other peers do not see a peer, and name the core.yaml key to change.",
+            "Diagnose why other peers do not see a peer, or check a Go peer before you replace it.",
+            "It names the core.yaml key to change.",
             "Run it on the peer's machine, with the peer's files and environment, preferably while"
                     + " the peer is running.",
             "It calls the bootstrap peers as the peer would. Grapevine bootstrap peers also try to"

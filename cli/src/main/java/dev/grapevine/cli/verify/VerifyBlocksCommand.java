@@ -35,17 +35,21 @@ final class VerifyBlocksCommand implements Callable<Integer> {
     private Findings findings;
 
     @Option(
-            names = "--config",
+            names = {"--config-block", "--config"},
             required = true,
-            paramLabel = "CONFIG_BLOCK",
+            paramLabel = "BLOCK",
             description = "The configuration block that was current when the blocks were created.")
     private Path config = Path.of("");
 
-    @Option(names = "--channel", required = true, paramLabel = "NAME", description = "The expected channel.")
+    @Option(
+            names = {"-c", "--channel"},
+            required = true,
+            paramLabel = "NAME",
+            description = "The expected channel.")
     private String channel = "";
 
     @Option(
-            names = "--number",
+            names = {"-b", "--block-number", "--number"},
             paramLabel = "N",
             description = "The expected block number; by default each block's own number.")
     private @Nullable String number;
@@ -71,7 +75,7 @@ final class VerifyBlocksCommand implements Callable<Integer> {
         try {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException e) {
-            throw new WrongUsage("--number must be a block number, not '" + text + "'", e);
+            throw new WrongUsage("--block-number must be a block number, not '" + text + "'", e);
         }
     }
 

@@ -46,7 +46,7 @@ public final class VerifyCommand {
     int message(
             @Mixin Findings findings,
             @Option(
-                            names = "--identity",
+                            names = {"--signer-file", "--identity"},
                             required = true,
                             paramLabel = "FILE",
                             description = "The expected signer, as a serialised msp.SerializedIdentity.")

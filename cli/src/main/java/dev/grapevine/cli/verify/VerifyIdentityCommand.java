@@ -39,10 +39,10 @@ final class VerifyIdentityCommand implements Callable<Integer> {
     private Findings findings;
 
     @Option(
-            names = "--msp",
+            names = {"--msp-dir", "--msp"},
             required = true,
-            paramLabel = "DIR_OR_MSPCONFIG",
-            description = "The MSP: its directory, or a serialised msp.MSPConfig.")
+            paramLabel = "DIR",
+            description = "The MSP: its directory, or a file with a serialised msp.MSPConfig.")
     private Path msp = Path.of("");
 
     @Option(names = "--msp-id", required = true, paramLabel = "ID", description = "The MSP ID.")

@@ -46,9 +46,9 @@ final class VerifyPolicyCommand implements Callable<Integer> {
     private Findings findings;
 
     @Option(
-            names = "--config",
+            names = {"--config-block", "--config"},
             required = true,
-            paramLabel = "CONFIG_BLOCK",
+            paramLabel = "BLOCK",
             description = "The configuration block that defines the MSPs.")
     private Path config = Path.of("");
 

@@ -22,7 +22,7 @@ public final class MeasuredProgram {
     private @Nullable Path directory;
 
     @Option(
-            names = "--peer",
+            names = {"--peer-binary", "--peer"},
             paramLabel = "PROGRAM",
             description = "Measure this binary, such as a Go peer, instead of Grapevine. It is started with the"
                     + " arguments 'node start' and Fabric's variables, and finds its core.yaml in"

@@ -10,10 +10,10 @@ import dev.grapevine.node.server.Ports;
 import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,12 +72,12 @@ final class ValidateCommand implements Callable<Integer> {
     private boolean privately;
 
     @Option(
-            names = "--wait",
-            paramLabel = "SECONDS",
-            defaultValue = "0",
+            names = {"--idle-time", "--wait"},
+            paramLabel = "DURATION",
+            defaultValue = "0s",
             description = "With endorsement, how long the started peer stays idle before the first proposal"
                     + " (${DEFAULT-VALUE}).")
-    private int waitSeconds;
+    private Duration idleTime;
 
     @Mixin
     private MeasuredProgram program;
@@ -92,8 +92,8 @@ final class ValidateCommand implements Callable<Integer> {
         if (clients < 1 || (byPeer && clients > 1)) {
             throw new WrongUsage("--clients must be at least 1, and cannot be combined with --endorse or --private");
         }
-        if (waitSeconds < 0 || (!byPeer && waitSeconds > 0)) {
-            throw new WrongUsage("--wait must not be negative, and needs --endorse or --private");
+        if (idleTime.isNegative() || (!byPeer && !idleTime.isZero())) {
+            throw new WrongUsage("--idle-time must not be negative, and needs --endorse or --private");
         }
         if (byPeer && wanted > MAX_ENDORSED) {
             throw new WrongUsage("the peer endorses at most " + MAX_ENDORSED + " transactions; lower --transactions");
@@ -135,7 +135,7 @@ final class ValidateCommand implements Callable<Integer> {
                 EndorsedChains chain = new EndorsedChains(network, peer, each)) {
             peer.join(ValidChains.FIRST);
             chain.deploy();
-            Uninterruptibles.sleepUninterruptibly(waitSeconds, TimeUnit.SECONDS);
+            Uninterruptibles.sleepUninterruptibly(idleTime);
             long deployed = chain.blocks();
             int all = Math.toIntExact((blocks + 1) * ValidationSpeed.BLOCK_TRANSACTIONS);
             ProcessLoad load = peer.load();

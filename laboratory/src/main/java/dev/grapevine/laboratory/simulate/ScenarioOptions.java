@@ -35,7 +35,7 @@ public final class ScenarioOptions {
 
     @Option(
             names = "--duration",
-            paramLabel = "T",
+            paramLabel = "DURATION",
             description = "How long blocks are ordered, such as 90s or 10m; by default the scenario's duration.")
     private @Nullable String duration;
 

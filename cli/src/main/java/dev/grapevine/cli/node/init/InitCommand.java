@@ -48,7 +48,7 @@ public final class InitCommand implements Callable<Integer> {
     /** Variables of an administrator's shell, which a peer would take for its own. */
     private static final List<String> OF_A_CALLER = List.of("CORE_PEER_MSPCONFIGPATH", "CORE_PEER_ADDRESS");
 
-    @Parameters(paramLabel = "FOLDER", description = "The directory to create. Its name becomes the peer's name.")
+    @Parameters(paramLabel = "DIR", description = "The directory to create. Its name becomes the peer's name.")
     private Path folder = Path.of("");
 
     @Option(

@@ -1,5 +1,6 @@
 package dev.grapevine.simulation.scenario;
 
+import dev.grapevine.proto.GoDuration;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -39,7 +40,10 @@ record Quantity(String right, Map<String, BigDecimal> units, double most) {
         }
         Matcher form = FORM.matcher(text);
         if (!form.matches() || !units.containsKey(form.group(2))) {
-            return -1;
+            // A duration may also have several parts, as in Go.
+            return equals(DURATION)
+                    ? GoDuration.parse(text).map(Duration::toNanos).orElse(-1L).doubleValue()
+                    : -1;
         }
         double amount =
                 new BigDecimal(form.group(1)).multiply(units.get(form.group(2))).doubleValue();

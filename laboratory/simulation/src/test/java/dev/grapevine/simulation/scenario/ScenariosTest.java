@@ -117,6 +117,7 @@ class ScenariosTest {
     @Test
     void anotherDurationMustStillFitTheFaults() throws ScenarioException {
         assertThat(Scenarios.find("crash-third").lasting("10m").duration()).isEqualTo(Duration.ofMinutes(10));
+        assertThat(Scenarios.find("crash-third").lasting("1h30m").duration()).isEqualTo(Duration.ofMinutes(90));
         assertThatThrownBy(() -> Scenarios.find("crash-third").lasting("30s"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("duration is '30s'");

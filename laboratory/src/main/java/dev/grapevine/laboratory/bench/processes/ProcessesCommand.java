@@ -46,17 +46,17 @@ public final class ProcessesCommand implements Callable<Integer> {
             split = ",",
             description =
                     "The modes to measure, separated by commas: ${COMPLETION-CANDIDATES}. In a direct mode, every"
-                            + " peer pulls from the orderer. The default is grapevine-gossip, and with --peer also both Go modes.")
+                            + " peer pulls from the orderer. The default is grapevine-gossip, and with --peer-binary also both Go modes.")
     private List<Mode> modes = List.of();
 
     @Option(
-            names = "--peer",
+            names = {"--peer-binary", "--peer"},
             paramLabel = "PROGRAM",
             description = "Fabric's peer binary for the Go modes. It finds its core.yaml in FABRIC_CFG_PATH.")
     private @Nullable String goPeer;
 
     @Option(
-            names = "--orderer",
+            names = {"--orderer-binary", "--orderer"},
             paramLabel = "PROGRAM",
             description = "Fabric's orderer binary, which then serves all modes instead of the development orderer. It"
                     + " finds its orderer.yaml in FABRIC_CFG_PATH.")
@@ -103,7 +103,7 @@ public final class ProcessesCommand implements Callable<Integer> {
                     : List.of(Mode.GO_GOSSIP, Mode.GO_DIRECT, Mode.GRAPEVINE_GOSSIP);
         }
         if (goPeer == null && modes.stream().anyMatch(Mode::isGo)) {
-            throw new WrongUsage("a Go mode needs Fabric's peer binary; name it with --peer");
+            throw new WrongUsage("a Go mode needs Fabric's peer binary; name it with --peer-binary");
         }
         return modes.stream().distinct().toList();
     }

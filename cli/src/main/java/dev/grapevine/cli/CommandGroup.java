@@ -1,0 +1,83 @@
+package dev.grapevine.cli;
+
+import dev.grapevine.cli.chaincode.ChaincodeCommand;
+import dev.grapevine.cli.channel.ChannelCommand;
+import dev.grapevine.cli.channel.PeersCommand;
+import dev.grapevine.cli.channel.SubmitCommand;
+import dev.grapevine.cli.cluster.AskCommand;
+import dev.grapevine.cli.cluster.ClusterCommand;
+import dev.grapevine.cli.cluster.EventCommand;
+import dev.grapevine.cli.cluster.LeaseCommand;
+import dev.grapevine.cli.data.DataCommand;
+import dev.grapevine.cli.demo.DemoCommand;
+import dev.grapevine.cli.inspect.InspectCommand;
+import dev.grapevine.cli.ledger.LedgerCommand;
+import dev.grapevine.cli.ledger.SnapshotCommand;
+import dev.grapevine.cli.material.CryptoCommand;
+import dev.grapevine.cli.node.DoctorCommand;
+import dev.grapevine.cli.node.NodeCommand;
+import dev.grapevine.cli.node.OrdererCommand;
+import dev.grapevine.cli.verify.VerifyCommand;
+import java.util.List;
+
+/** Lists all top-level commands, under the headings and in the order of the help. */
+enum CommandGroup {
+    PEER("Peer"),
+    LEDGERS("Channels and ledgers"),
+    CLUSTER("Cluster"),
+    DEVELOPMENT("Development"),
+    OTHER("Other");
+
+    private final String heading;
+
+    CommandGroup(String heading) {
+        this.heading = heading;
+    }
+
+    /** Returns the group of a top-level command. picocli's own {@code help} is listed nowhere, and is in the last. */
+    static CommandGroup of(String name) {
+        for (CommandGroup group : values()) {
+            for (Class<?> command : group.commands()) {
+                if (Grapevine.name(command).equals(name)) {
+                    return group;
+                }
+            }
+        }
+        return OTHER;
+    }
+
+    String heading() {
+        return heading;
+    }
+
+    List<Class<?>> commands() {
+        return switch (this) {
+            case PEER -> List.of(NodeCommand.class, DoctorCommand.class, PeersCommand.class);
+            case LEDGERS ->
+                List.of(
+                        ChannelCommand.class,
+                        ChaincodeCommand.class,
+                        LedgerCommand.class,
+                        SnapshotCommand.class,
+                        InspectCommand.class,
+                        VerifyCommand.class);
+            case CLUSTER ->
+                List.of(
+                        ClusterCommand.class,
+                        DataCommand.class,
+                        EventCommand.class,
+                        AskCommand.class,
+                        LeaseCommand.class);
+            case DEVELOPMENT ->
+                List.of(
+                        DemoCommand.class,
+                        CryptoCommand.class,
+                        OrdererCommand.class,
+                        SubmitCommand.class,
+                        Laboratory.Bench.class,
+                        Laboratory.Simulate.class,
+                        Laboratory.Sweep.class);
+            case OTHER -> List.of(Grapevine.Version.class, Grapevine.Completion.class);
+        };
+    }
+}
