@@ -74,7 +74,7 @@ public final class LoopCalls {
     }
 
     public static IllegalStateException stopped() {
-        return new IllegalStateException("this peer is not running; call start() and wait for it to complete");
+        return new NotRunningException();
     }
 
     /**

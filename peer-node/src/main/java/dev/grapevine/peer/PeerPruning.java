@@ -59,7 +59,7 @@ final class PeerPruning {
                 .ledger();
         long below = below(request, ledger.chain().height());
         Optional<Path> archive = archive(request.getArchive(), ledger.channel());
-        Pruner pruner = ledger.pruner().orElseThrow();
+        Pruner pruner = ledger.pruner();
         PruneSummary summary =
                 request.getDryRun() ? pruner.dryRun(below, progress) : pruner.prune(below, archive, progress);
         return PruneResult.newBuilder()
@@ -134,7 +134,7 @@ final class PeerPruning {
             return;
         }
         try {
-            channel.ledger().pruner().orElseThrow().prune(below, archive("", channel.id()), Progress.NONE);
+            channel.ledger().pruner().prune(below, archive("", channel.id()), Progress.NONE);
             failures.remove(channel.id());
         } catch (IOException | RuntimeException e) {
             String reason = Printable.reason(e);

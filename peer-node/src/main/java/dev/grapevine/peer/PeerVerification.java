@@ -94,7 +94,7 @@ final class PeerVerification {
             }
             progress.report(status);
         });
-        List<String> damage = ledger.audit().orElseThrow().run(pace);
+        List<String> damage = ledger.audit().run(pace);
         log.info(
                 "Verified a ledger: channel={} blocks={} bytesRead={} damage={}",
                 ledger.channel(),

@@ -121,7 +121,7 @@ class EarlierVersionsTest {
                     .contains(ByteString.copyFromUtf8("10.0.0.1:80")));
             ServedChannel channel =
                     peer.parts().channels().open().find("recorded").orElseThrow();
-            assertThat(channel.ledger().snapshots().orElseThrow().pending()).containsExactly(1000L);
+            assertThat(channel.ledger().snapshots().pending()).containsExactly(1000L);
         }
     }
 
@@ -147,12 +147,7 @@ class EarlierVersionsTest {
                             .execution())
                     .extracting(QueryExecution::access, QueryExecution::results)
                     .containsExactly(QueryExecution.Access.INDEX, 1L));
-            assertThat(channel.ledger()
-                            .indexes()
-                            .orElseThrow()
-                            .catalog()
-                            .of("notes")
-                            .indexes())
+            assertThat(channel.ledger().indexes().catalog().of("notes").indexes())
                     .hasSize(2);
             assertThat(ledger.getPrivate("notes", "prices", "a").join()).isPresent();
             assertThat(ledger.getPrivate("notes", "prices", "gone").join()).isEmpty();

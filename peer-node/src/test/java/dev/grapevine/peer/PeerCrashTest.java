@@ -9,10 +9,13 @@ import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.SignedEnvelope;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.chain.KilledProcess;
 import dev.grapevine.ledger.chain.KilledProcess.Life;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -107,7 +110,11 @@ class PeerCrashTest {
 
     private static void verify(Path storage, long acknowledged) throws IOException {
         try (LedgerDirectory directory = LedgerDirectory.open(storage.resolve("ledgers"), Meters.NONE);
-                RocksLedger ledger = directory.open(CHANNEL, new VirtualTime(1).newNode())) {
+                RocksLedger ledger = directory.open(
+                        CHANNEL,
+                        new VirtualTime(1).newNode(),
+                        new ValidationSettings(
+                                StateDatabase.LEVELDB, SignatureProvider.bouncyCastle(), Runnable::run))) {
             assertThat(ledger.height()).isGreaterThanOrEqualTo(acknowledged);
             assertThat(ledger.chain().verify().blocks()).isEqualTo(ledger.height());
         }

@@ -138,7 +138,7 @@ class StoppedPeerTest {
 
         try (GossipPeer peer = start()) {
             assertThat(validated(peer, LAB, 30)).isEqualTo(last);
-            assertThat(ledger(peer, LAB).audit().orElseThrow().run(new Pace(0, Progress.NONE)))
+            assertThat(ledger(peer, LAB).audit().run(new Pace(0, Progress.NONE)))
                     .isEmpty();
         }
     }
@@ -222,7 +222,7 @@ class StoppedPeerTest {
             RocksLedger ledger = ledger(peer, LAB);
             eventually(() -> assertThat(ledger.privateData().orElseThrow().hasListedAllMissing())
                     .isTrue());
-            ledger.pruner().orElseThrow().prune(5, Optional.empty(), Progress.NONE);
+            ledger.pruner().prune(5, Optional.empty(), Progress.NONE);
             Files.delete(file(LAB, "history"));
             PeerParts parts = peer.parts();
             PeerRepair repair = new PeerRepair(options(), ledgers, parts.channels(), parts.verification());

@@ -15,6 +15,7 @@ import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.endorse.EndorserPorts;
 import dev.grapevine.chaincode.endorse.IndexDeclarations;
 import dev.grapevine.chaincode.endorse.InvokableChaincodes;
+import dev.grapevine.chaincode.endorse.ProposalCheck;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
@@ -56,9 +57,9 @@ final class RecordedPeer {
     private final Map<String, RecordedChannel> channels;
     private final RecordedConversation conversation;
     private final NetworkTrust trust;
+    private final ProposalCheck check;
     private final Endorser endorser;
     private final List<Runnable> deadlines = new ArrayList<>();
-    private Response recorded = Response.getDefaultInstance();
 
     /** @param channels with their genesis blocks at least */
     RecordedPeer(
@@ -75,6 +76,7 @@ final class RecordedPeer {
         JoinedChannels joined = JoinedChannels.of(channels.values());
         InvokableChaincodes chaincodes = new InvokableChaincodes(ORGANISATION, joined, packages, false);
         Installer installer = new Installer(packages, RecordedPeer::build, Duration.ofMinutes(5));
+        check = new ProposalCheck(joined, rights::checkMember, new EndorserMetrics(Meters.NONE));
         endorser = new Endorser(new EndorserPorts(
                 joined,
                 rights,
@@ -82,14 +84,13 @@ final class RecordedPeer {
                 conversation::open,
                 new IndexDeclarations(ORGANISATION, packages),
                 new LifecycleChaincode(ORGANISATION, protocol, installer, chaincodes, rights),
-                call -> TAKEN_OVER.contains(call.chaincode()) ? Optional.of(recorded) : Optional.empty(),
                 new Invocation.Limits(totalQueryLimit, new OwnCollection(ORGANISATION, 0, 0)),
                 over -> {
                     deadlines.add(over);
                     return () -> deadlines.remove(over);
                 },
                 () -> MoreExecutors.newSequentialExecutor(Runnable::run),
-                new EndorserMetrics(Meters.NONE)));
+                check.metrics()));
     }
 
     private static NetworkTrust trust(ChannelConfig config) {
@@ -124,13 +125,12 @@ final class RecordedPeer {
      */
     void play(JsonNode line) {
         RecordedAnswer expected = RecordedAnswer.of(line);
-        recorded = expected.recorded().getResponse();
         conversation.begin(line.path("messages"));
         SignedProposal signed =
                 Recording.parse(Recording.bytes(line.path("proposal")), SignedProposal.getDefaultInstance());
         CompletableFuture<Answer> answer = CompletableFuture.completedFuture(signed)
                 .thenApply(UnpackedProposal::unpack)
-                .thenCompose(call -> endorser.process(call, Purpose.ENDORSEMENT));
+                .thenCompose(call -> process(call, expected.recorded().getResponse()));
         try {
             conversation.follow();
             if (!answer.isDone()) {
@@ -145,6 +145,13 @@ final class RecordedPeer {
             conversation.abandon();
             throw difference;
         }
+    }
+
+    private CompletableFuture<Answer> process(UnpackedProposal call, Response recorded) {
+        return TAKEN_OVER.contains(call.chaincode())
+                ? CompletableFuture.completedFuture(
+                        check.all(call).orElseGet(() -> Answer.ofSystemChaincode(call, recorded)))
+                : endorser.process(call, Purpose.ENDORSEMENT);
     }
 
     private static final class Packages implements InstalledPackages {

@@ -87,7 +87,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     public Optional<RuntimeException> readFault = Optional.empty();
     public PrivateValues privateValues = PrivateValues.NONE;
     public Optional<DocumentState> documents = Optional.empty();
-    public boolean hasState = true;
+    public Optional<RuntimeException> stateFault = Optional.empty();
     public boolean hasRoomForLargeMessages = true;
     public int openMoments;
 
@@ -108,7 +108,6 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                 id -> streams.get(id).ready(),
                 new IndexDeclarations(OWN, this),
                 lifecycle(this),
-                EndorserPorts.SystemChaincodes.NONE,
                 new Invocation.Limits(100_000, new OwnCollection(OWN, 0, 0)),
                 over -> {
                     deadlines.add(over);
@@ -286,8 +285,8 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
 
     @Override
     public LedgerMoment moment() {
-        if (!hasState) {
-            throw new IllegalStateException("the state is being computed");
+        if (stateFault.isPresent()) {
+            throw stateFault.get();
         }
         openMoments++;
         return new MemoryMoment(this::keys, privateValues, documents, revision, () -> openMoments--);

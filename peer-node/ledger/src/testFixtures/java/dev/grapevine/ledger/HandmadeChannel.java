@@ -92,14 +92,7 @@ public final class HandmadeChannel {
     }
 
     public HandmadeChannel(StateStore store, StateDatabase database) {
-        this.genesis = GenesisBlock.of(ChannelProfile.of(
-                NAME,
-                List.of(
-                        ChannelProfile.Organisation.ofPeers("One", ORG1.mspConfig(ORG1.customaryMspId())),
-                        ChannelProfile.Organisation.ofPeers("Two", ORG2.mspConfig(ORG2.customaryMspId()))),
-                List.of(ChannelProfile.Organisation.ofOrderers(
-                        "Orderers", ORDERERS.mspConfig(ORDERERS.customaryMspId()), "orderer:7050")),
-                NOW));
+        this.genesis = genesisOf(NAME);
         this.store = store;
         this.validator = new BlockValidator(
                 store,
@@ -108,6 +101,18 @@ public final class HandmadeChannel {
         if (store.savepoint().height() == 0) {
             validator.commit(validator.rules().examine(genesis));
         }
+    }
+
+    /** The genesis block of a channel of the two organisations. */
+    public static Block genesisOf(ChannelId name) {
+        return GenesisBlock.of(ChannelProfile.of(
+                name,
+                List.of(
+                        ChannelProfile.Organisation.ofPeers("One", ORG1.mspConfig(ORG1.customaryMspId())),
+                        ChannelProfile.Organisation.ofPeers("Two", ORG2.mspConfig(ORG2.customaryMspId()))),
+                List.of(ChannelProfile.Organisation.ofOrderers(
+                        "Orderers", ORDERERS.mspConfig(ORDERERS.customaryMspId()), "orderer:7050")),
+                NOW));
     }
 
     private static OrganisationMaterial generate(OrganisationSpec spec) {

@@ -11,6 +11,8 @@ import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.MomentTask;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
+import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
@@ -108,7 +110,7 @@ public final class ServedChannel implements EndorsingChannel {
     /**
      * The world state after the last block.
      *
-     * @throws IllegalStateException if this peer has no state, saying why
+     * @throws NoStateException if this peer has no state, saying why
      */
     public ChannelState state() {
         return ledger.currentState();
@@ -116,7 +118,7 @@ public final class ServedChannel implements EndorsingChannel {
 
     @Override
     public ChannelConfig config() {
-        return trust.config(id()).orElseThrow(() -> new IllegalStateException(id() + " has no configuration"));
+        return trust.config(id()).orElseThrow(() -> new NoStateException(id() + " has no configuration"));
     }
 
     @Override
@@ -181,7 +183,7 @@ public final class ServedChannel implements EndorsingChannel {
             public Block block(long number) {
                 return ServedChannel.this
                         .block(number)
-                        .orElseThrow(() -> new IllegalStateException(id() + " has no block " + number));
+                        .orElseThrow(() -> new ReadRefusedException(id() + " has no block " + number));
             }
 
             @Override

@@ -1,6 +1,7 @@
 package dev.grapevine.services;
 
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.deliver.DeliverChain;
 import java.time.Instant;
@@ -72,7 +73,7 @@ public class MemoryChain implements DeliverChain {
     public Block block(long number) {
         reads.incrementAndGet();
         if (number < first) {
-            throw new IllegalStateException("there is no block " + number);
+            throw new ReadRefusedException("there is no block " + number);
         }
         return blocks.get((int) number);
     }

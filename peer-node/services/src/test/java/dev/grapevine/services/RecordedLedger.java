@@ -9,6 +9,7 @@ import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -55,8 +56,7 @@ public final class RecordedLedger implements AutoCloseable {
         this(folder, null, VALIDATION);
     }
 
-    private RecordedLedger(Path folder, @Nullable Snapshot snapshot, @Nullable ValidationSettings validation)
-            throws IOException {
+    private RecordedLedger(Path folder, @Nullable Snapshot snapshot, ValidationSettings validation) throws IOException {
         directory = LedgerDirectory.open(folder, Meters.NONE);
         if (snapshot == null) {
             directory.create(RecordedChain.CHANNEL, BLOCKS.get(0).toByteString());
@@ -87,9 +87,15 @@ public final class RecordedLedger implements AutoCloseable {
                 new ValidationSettings(VALIDATION.database(), VALIDATION.provider(), VALIDATION.workers(), kept));
     }
 
-    /** A peer that keeps blocks only. */
+    /** A peer whose validation has stopped at the genesis block. */
     public static RecordedLedger withoutState(Path folder) throws IOException {
-        return new RecordedLedger(folder, null, null);
+        Executor broken = task -> {
+            throw new UndecidableException("the test forbids it");
+        };
+        RecordedLedger ledger = new RecordedLedger(
+                folder, null, new ValidationSettings(VALIDATION.database(), VALIDATION.provider(), broken));
+        ledger.commit(1);
+        return ledger;
     }
 
     /** Commits blocks up to this height and waits for their verdicts. */

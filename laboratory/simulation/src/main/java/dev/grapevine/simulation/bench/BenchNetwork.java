@@ -8,6 +8,8 @@ import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.PeerOptions;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -104,8 +107,9 @@ final class BenchNetwork implements AutoCloseable {
                         material.peer(number).resolve("msp"), Material.PEERS, endpoint, storage)
                 .withTls(material.peer(number).resolve("tls"))
                 .withSettings(defaults -> adjusted(defaults, endpoint));
-        BenchPeer peer = new BenchPeer(
-                options, resources.get(resources.size() - 1), meters, genesis, loop -> ledger(number, loop));
+        NodeResources threads = resources.get(resources.size() - 1);
+        BenchPeer peer =
+                new BenchPeer(options, threads, meters, genesis, loop -> ledger(number, loop, threads.workers()));
         peers.add(peer);
         return peer;
     }
@@ -116,13 +120,14 @@ final class BenchNetwork implements AutoCloseable {
         return electing ? adjusted : adjusted.withElection(ElectionConfig.defaults());
     }
 
-    private Ledger ledger(int peer, Scheduler loop) throws IOException {
+    private Ledger ledger(int peer, Scheduler loop, Executor workers) throws IOException {
         if (!settings.durable()) {
             return chain.newLedger(loop);
         }
         LedgerDirectory folder = LedgerDirectory.open(settings.folder().resolve("ledger" + peer), Meters.NONE);
         folder.create(Material.CHANNEL, genesis);
-        return folder.open(Material.CHANNEL, loop);
+        return folder.open(
+                Material.CHANNEL, loop, new ValidationSettings(StateDatabase.LEVELDB, Material.PROVIDER, workers));
     }
 
     /**

@@ -6,6 +6,7 @@ import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_SHIM_REQUES
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_SHIM_REQUEST_DURATION;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import java.util.ArrayDeque;
@@ -164,7 +165,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
             retry(request, e.ready(), begun);
         } catch (EndorsementException e) {
             refuse(request, e.text(), begun);
-        } catch (MemoryAccount.ExceededException | IllegalStateException e) {
+        } catch (MemoryAccount.ExceededException | ReadRefusedException e) {
             // The chaincode must not go on as if a key were missing, when the ledger has been closed for example.
             if (ending) {
                 parked = true;

@@ -2,6 +2,7 @@ package dev.grapevine.chaincode.conversation;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.PrivateAccess.Use;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.query.Query;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RangeScan;
@@ -203,7 +204,7 @@ final class StateQueries implements AutoCloseable {
         String id = UUID.randomUUID().toString();
         open.put(id, query);
         if (open.size() > MAX_OPEN) {
-            throw new IllegalStateException("the chaincode has more than " + MAX_OPEN
+            throw new ReadRefusedException("the chaincode has more than " + MAX_OPEN
                     + " queries open in one transaction; close each query that is not read to its end");
         }
         return id;

@@ -1,96 +1,80 @@
 package dev.grapevine.chaincode.endorse;
 
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_CHAINCODE_INSTANTIATION_FAILURES;
-import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_DUPLICATE_TRANSACTION_FAILURES;
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_ACL_FAILURES;
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_SIMULATION_FAILURES;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
-import dev.grapevine.proto.Hex;
 import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import org.hyperledger.fabric.protos.peer.Response;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Answers proposals as Fabric's endorsers do, to the byte where the answer is signed. Safe from any thread. */
 public final class Endorser {
-    private static final String EXPIRED = "expired-certificate";
+    private static final Logger log = LoggerFactory.getLogger(Endorser.class);
 
     private final EndorserPorts ports;
+    private final ProposalCheck check;
 
     public Endorser(EndorserPorts ports) {
         this.ports = ports;
+        this.check = new ProposalCheck(ports.channels(), ports.access()::checkMember, ports.metrics());
     }
 
     /**
      * Has a proposal carried out. Its queries stop when the current gRPC context is cancelled.
      *
-     * @return fails with a {@link ProposalException} if the call itself is to fail
+     * @return fails with a {@link ProposalException} if the call itself is to fail. Unexpected failures are logged
      */
     public CompletableFuture<Answer> process(UnpackedProposal call, Purpose purpose) {
         Executor lane = ports.lanes().newLane();
         Context client = Context.current();
         return CompletableFuture.completedFuture(call)
-                .thenComposeAsync(proposal -> begin(proposal, purpose, lane, client), lane);
+                .thenComposeAsync(proposal -> begin(proposal, purpose, lane, client), lane)
+                .whenComplete((answer, failure) -> logIfUnexpected(failure));
     }
 
     private CompletableFuture<Answer> begin(UnpackedProposal call, Purpose purpose, Executor lane, Context client) {
-        Optional<? extends EndorsingChannel> channel =
-                call.channel().isEmpty() ? Optional.empty() : ports.channels().find(call.channel());
-        if (channel.isEmpty() && !call.channel().isEmpty()) {
-            return refusal("channel '" + call.channel() + "' not found");
-        }
-        requireValid(call);
         try {
-            channel.ifPresent(joined -> requireNew(call, joined));
-            Optional<Response> other = ports.others().answer(call);
-            if (other.isPresent()) {
-                return CompletableFuture.completedFuture(AnswerBuilder.ofSystemChaincode(call, other.get()));
+            Optional<Answer> refused = check.all(call);
+            if (refused.isPresent()) {
+                return CompletableFuture.completedFuture(refused.get());
             }
+            Optional<EndorsingChannel> channel =
+                    call.channel().isEmpty() ? Optional.empty() : Optional.of(joined(call.channel()));
             if (channel.isPresent() && !call.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
                 requireRight(call);
             }
             return simulate(call, purpose, channel.orElse(null), lane, client);
-        } catch (IllegalStateException noState) {
+        } catch (NoStateException noState) {
             // Not an error of the call, after which a Go gateway would drop its connection to this peer.
             return refusal("this peer cannot endorse at the moment: " + noState.getMessage());
         }
     }
 
+    private EndorsingChannel joined(String channel) {
+        return ports.channels()
+                .find(channel)
+                .orElseThrow(() -> new NoStateException("channel " + channel + " has just been closed"));
+    }
+
     private static CompletableFuture<Answer> refusal(String why) {
         return CompletableFuture.completedFuture(Answer.refusal(why));
-    }
-
-    private void requireValid(UnpackedProposal call) {
-        try {
-            call.requireGoodHeader();
-            ports.access().checkMember(call.channel(), call.creator()).ifPresent(why -> {
-                throw why.reason().equals(EXPIRED)
-                        ? new ProposalException("proposal client identity expired")
-                        : UnpackedProposal.invalid(why.detail());
-            });
-        } catch (ProposalException e) {
-            ports.metrics().invalid();
-            throw e;
-        }
-    }
-
-    private void requireNew(UnpackedProposal call, EndorsingChannel channel) {
-        if (channel.hasTransaction(ByteString.copyFromUtf8(call.transactionId()))) {
-            ports.metrics().failed(ENDORSER_DUPLICATE_TRANSACTION_FAILURES, call);
-            throw new ProposalException("duplicate transaction found [" + call.transactionId() + "]. Creator ["
-                    + Hex.of(call.signature().getCreator()) + "]");
-        }
     }
 
     private void requireRight(UnpackedProposal call) {
@@ -139,6 +123,7 @@ public final class Endorser {
         return execution.run(call.chaincode(), call.input(), channel, simulator).handle((last, failure) -> {
             try {
                 if (last == null) {
+                    logIfUnexpected(failure);
                     throw new EndorsementException("error in simulation: failed to execute transaction "
                             + call.transactionId() + ": " + EndorsementException.text(failure));
                 }
@@ -148,6 +133,17 @@ public final class Endorser {
                 return Answer.refusal(e.text());
             }
         });
+    }
+
+    private static void logIfUnexpected(@Nullable Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        boolean isRefusal = cause instanceof ProposalException
+                || cause instanceof StatusRuntimeException
+                || cause instanceof EndorsementException
+                || cause instanceof ReadRefusedException;
+        if (cause != null && !isRefusal) {
+            log.error("A proposal failed unexpectedly", cause);
+        }
     }
 
     /** A definition may name an endorsement plugin that Go peers load; this peer has only the built-in plugin. */

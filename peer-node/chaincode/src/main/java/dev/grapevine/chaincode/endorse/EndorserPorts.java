@@ -6,10 +6,7 @@ import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.JoinedChannels;
-import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import java.util.Optional;
 import java.util.concurrent.Executor;
-import org.hyperledger.fabric.protos.peer.Response;
 
 /** The world as an endorser touches it. Everything is safe from any thread. */
 public record EndorserPorts(
@@ -19,20 +16,11 @@ public record EndorserPorts(
         ChaincodeStreams streams,
         IndexDeclarations indexes,
         LifecycleChaincode lifecycle,
-        SystemChaincodes others,
+
         Invocation.Limits limits,
         Deadlines deadlines,
         Lanes lanes,
         EndorserMetrics metrics) {
-
-    /** The system chaincodes that need no simulator. */
-    @FunctionalInterface
-    public interface SystemChaincodes {
-        SystemChaincodes NONE = proposal -> Optional.empty();
-
-        /** Empty if the proposal is for another chaincode. */
-        Optional<Response> answer(UnpackedProposal proposal);
-    }
 
     /** The source of the executors on which proposals are carried out. */
     @FunctionalInterface

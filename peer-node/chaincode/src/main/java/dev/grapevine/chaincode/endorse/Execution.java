@@ -9,6 +9,7 @@ import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RetryLaterException;
@@ -93,7 +94,7 @@ final class Execution implements AutoCloseable {
             return launch(name, input, channel, simulator);
         } catch (RetryLaterException e) {
             return e.ready().thenComposeAsync(ready -> run(name, input, channel, simulator), lane);
-        } catch (EndorsementException | IllegalStateException e) {
+        } catch (EndorsementException | ReadRefusedException e) {
             return CompletableFuture.failedFuture(e);
         }
     }

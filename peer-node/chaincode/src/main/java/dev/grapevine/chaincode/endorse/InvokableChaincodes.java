@@ -7,6 +7,7 @@ import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.lifecycle.ChannelDefinitions;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.JoinedChannels;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
@@ -80,7 +81,7 @@ public final class InvokableChaincodes implements ChannelDefinitions {
                 cache.all = all;
             }
             return all;
-        } catch (IllegalStateException | EndorsementException noState) {
+        } catch (NoStateException | EndorsementException noState) {
             return List.of();
         }
     }

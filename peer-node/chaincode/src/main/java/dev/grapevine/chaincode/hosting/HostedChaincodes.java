@@ -17,8 +17,8 @@ import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.JoinedChannels;
-import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
@@ -42,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +93,6 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
                 runtime,
                 indexes,
                 new LifecycleChaincode(mspId, Protocol.V3, runtime.installer(), invokable, access),
-                EndorserPorts.SystemChaincodes.NONE,
                 host.limits(),
                 this::deadline,
                 () -> new Lane(host.threads().services(), TURN),
@@ -133,7 +133,8 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
     public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
         long begun = System.nanoTime();
         return endorser.process(proposal, purpose)
-                .thenCompose(answer -> respond(explain(answer, proposal), proposal, purpose, begun))
+                .thenCompose(answer -> respond(explain(answer, proposal), proposal, purpose, begun)
+                        .whenComplete(HostedChaincodes::logFailure))
                 .exceptionally(HostedChaincodes::refuse);
     }
 
@@ -179,13 +180,16 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
                         host.threads().services());
     }
 
+    private static void logFailure(@Nullable ProposalResponse response, @Nullable Throwable failure) {
+        if (failure != null && !(failure.getCause() instanceof StatusRuntimeException)) {
+            log.error("Cannot complete an endorsement", failure);
+        }
+    }
+
     private static ProposalResponse refuse(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof StatusRuntimeException unavailable) {
             throw unavailable;
-        }
-        if (!(cause instanceof ProposalException)) {
-            log.error("A proposal failed unexpectedly", cause);
         }
         throw Status.UNKNOWN.withDescription(EndorsementException.text(failure)).asRuntimeException();
     }
@@ -244,7 +248,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
                     CompletableFuture<Boolean> unused = indexes.declare(channel.name(), chaincode, state);
                 }
             }
-        } catch (IllegalStateException | EndorsementException noState) {
+        } catch (NoStateException | EndorsementException noState) {
             log.debug("Indexes are not declared yet: channel={}", channel.name(), noState);
         }
     }

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.chaincode.OfflineEndorser;
 import dev.grapevine.chaincode.endorse.Answer;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.state.Space;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +120,7 @@ class ConversationTest {
     }
 
     static Stream<RuntimeException> failures() {
-        return Stream.of(new IllegalStateException("the ledger is closed"), new ArithmeticException("a bug"));
+        return Stream.of(new NoStateException("the ledger is closed"), new ArithmeticException("a bug"));
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.chaincode.OfflineEndorser;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Rejection;
 import java.io.IOException;
@@ -131,7 +132,7 @@ class EndorserTest {
 
     @Test
     void withoutAStateGatewaysAreSentElsewhere() {
-        peer.hasState = false;
+        peer.stateFault = Optional.of(new NoStateException("the state is being computed"));
 
         assertThat(refusal(peer.propose(proposal("shop")))).endsWith("the state is being computed");
     }

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.MemoryShortException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -129,7 +130,7 @@ public final class ChannelLedger {
             StateEntry value = moment.privateValue(space, plain);
             Height ofHash = value == null ? moment.version(space, Sha256.of(plain)) : null;
             if (ofHash != null) {
-                throw new IllegalStateException(Simulator.notAvailable(ofHash, null));
+                throw new ReadRefusedException(Simulator.notAvailable(ofHash, null));
             }
             return Optional.ofNullable(value).map(found -> new PrivateKeyValue(key, found.value(), found.version()));
         });
@@ -192,9 +193,9 @@ public final class ChannelLedger {
     private LedgerMoment momentWith(Space collection) {
         ChannelState unused = ledger.currentState();
         ChannelPrivateData data =
-                ledger.privateData().orElseThrow(() -> new IllegalStateException("this ledger stores no private data"));
+                ledger.privateData().orElseThrow(() -> new ReadRefusedException("this ledger stores no private data"));
         if (!data.exists(collection)) {
-            throw new IllegalStateException(
+            throw new ReadRefusedException(
                     "chaincode '" + collection.namespace().toStringUtf8() + "' has no collection '"
                             + collection.collection().toStringUtf8() + "'");
         }
@@ -283,7 +284,7 @@ public final class ChannelLedger {
                                 new Height(found.block(), found.index()),
                                 TxValidationCode.forNumber(ledger.chain().code(found)))));
                 if (!status.isDone() && ledger.chain().isBeforeFirst(id)) {
-                    throw new IllegalStateException("transaction " + id + " was committed before block "
+                    throw new ReadRefusedException("transaction " + id + " was committed before block "
                             + ledger.chain().first()
                             + ", with which this peer's ledger begins: ask a peer that has the whole chain");
                 }

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.access;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.api.PublicApi;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ public record CommittedBlock(
     /**
      * Returns the events of the valid transactions, from the index {@code first} on.
      *
-     * @throws IllegalStateException if this peer does not validate the channel
+     * @throws NoStateException if this peer does not validate the channel
      */
     public List<ChaincodeEvent> events(int first) {
         return from(first).stream()
@@ -61,7 +62,7 @@ public record CommittedBlock(
 
     private static boolean hasTakenEffect(CommittedTransaction transaction) {
         if (transaction.code() == TxValidationCode.NOT_VALIDATED) {
-            throw new IllegalStateException("the validity of transaction " + transaction.place()
+            throw new NoStateException("the validity of transaction " + transaction.place()
                     + " is unknown: this peer does not validate the channel, and its log says why");
         }
         return transaction.isValid();

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.access;
 
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.RetryLaterException;
@@ -92,7 +93,7 @@ public final class MomentTask<T> {
         } catch (RetryLaterException e) {
             resumeAfter(e.ready());
         } catch (EndorsementException e) {
-            fail(new IllegalStateException(e.getMessage(), e));
+            fail(new ReadRefusedException(e.text()));
         } catch (RuntimeException e) {
             fail(e);
         }
@@ -102,7 +103,7 @@ public final class MomentTask<T> {
         try {
             account.hold(work.heldBytes());
             CompletableFuture<?> unused = ready.whenComplete((done, failure) -> schedule());
-        } catch (IllegalStateException tooMuch) {
+        } catch (ReadRefusedException tooMuch) {
             fail(tooMuch);
         }
     }

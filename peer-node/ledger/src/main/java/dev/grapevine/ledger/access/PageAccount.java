@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.access;
 
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -19,14 +20,14 @@ public final class PageAccount implements AutoCloseable {
     /**
      * Replaces the charge. An account that is the only one charged may exceed the limit.
      *
-     * @throws IllegalStateException if the accounts would hold too much
+     * @throws ReadRefusedException if the accounts would hold too much
      */
     public void hold(long bytes) {
         long charge = Math.max(0, bytes - FREE);
         TOTAL.updateAndGet(total -> {
             long others = total - held;
             if (charge > held && others > 0 && others + charge > CAPACITY) {
-                throw new IllegalStateException("the reads in progress exceed this peer's memory quota of " + CAPACITY
+                throw new ReadRefusedException("the reads in progress exceed this peer's memory quota of " + CAPACITY
                         + " bytes for queries without a chaincode; try again, ask for a smaller page, or give the peer"
                         + " a larger heap");
             }

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.Query;
 import dev.grapevine.ledger.query.QueryCursor;
@@ -73,7 +74,7 @@ final class PageRead<T> implements MomentTask.Work<QueryPage<T>> {
 
     private QueryCursor open(LedgerMoment moment) {
         Documents documents = moment.documents()
-                .orElseThrow(() -> new IllegalStateException("rich queries need ledger.state.stateDatabase: CouchDB"))
+                .orElseThrow(() -> new ReadRefusedException("rich queries need ledger.state.stateDatabase: CouchDB"))
                 .in(space);
         return new QueryCursor(Query.parse(ByteString.copyFromUtf8(text), bookmark), documents, pageSize, pageSize)
                 .withoutLoss();

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.MemoryShortException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.large.LargeArrays;
@@ -123,7 +124,7 @@ final class StreamReader<T> implements Flow.Subscription {
         try {
             ByteString stored = ledger.chain()
                     .block(number)
-                    .orElseThrow(() -> new IllegalStateException("block " + number + " of " + ledger.channel()
+                    .orElseThrow(() -> new ReadRefusedException("block " + number + " of " + ledger.channel()
                             + " is not available: this ledger starts at a later block"));
             elements.addAll(
                     stream.content().of(CommittedBlock.of(StoredBlock.parse(stored)), (int) next.transaction()));

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
@@ -56,7 +57,7 @@ final class TransactionWatch {
         if (!awaited.isEmpty()) {
             ledger.obstacle()
                     .ifPresent(why -> awaited.forEach(
-                            entry -> entry.status().completeExceptionally(new IllegalStateException(why))));
+                            entry -> entry.status().completeExceptionally(new ReadRefusedException(why))));
         }
     }
 }

@@ -67,8 +67,7 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
             PrivateFiles.createFolder(links);
             HeightMark.Durable noted = new HeightMark(data.resolve(chain(channel))).read();
             long durable = ledger.chain().height();
-            long validated =
-                    ledger.state().orElseThrow().copyTo(links.resolve("chain")).height();
+            long validated = ledger.state().copyTo(links.resolve("chain")).height();
             requireWritable(ledger);
             Optional<String> damage = addDatabase(links.resolve("chain"), noted, Math.max(durable, validated));
             damage.ifPresent(ledger::markDamaged);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.chain.MemoryShortException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LargeRows;
@@ -124,7 +125,7 @@ final class BlockRows {
      * Reads a serialised block for a client, who must not change it. The caller must know that the block is durable.
      *
      * @throws MemoryShortException if there is no memory for it now
-     * @throws IllegalStateException if the heap is too small for it
+     * @throws ReadRefusedException if the heap is too small for it
      */
     Optional<byte[]> read(long number) {
         Written last = newest;
@@ -214,7 +215,7 @@ final class BlockRows {
     private static byte[] allocate(long number, int size, boolean overdraw) {
         LargeArrays memory = LargeArrays.ofProcess();
         if (size > memory.limit()) {
-            throw new IllegalStateException(HeapNeed.tooLarge(number, size, HeapNeed.largestBlock()));
+            throw new ReadRefusedException(HeapNeed.tooLarge(number, size, HeapNeed.largestBlock()));
         }
         byte[] row = overdraw ? memory.allocate(size) : memory.tryAllocate(size);
         if (row == null) {

@@ -43,7 +43,7 @@ final class Committer implements AutoCloseable {
     private final String channel;
     private final ChannelDatabase database;
     private final Chain chain;
-    private final BlockWriter writer;
+    private final Validation validation;
     private final Runnable sync;
     private final BiConsumer<Append, @Nullable Throwable> report;
     private final Thread thread;
@@ -73,14 +73,14 @@ final class Committer implements AutoCloseable {
             String channel,
             ChannelDatabase database,
             Chain chain,
-            BlockWriter writer,
+            Validation validation,
             Runnable sync,
             Meters meters,
             BiConsumer<Append, @Nullable Throwable> report) {
         this.channel = channel;
         this.database = database;
         this.chain = chain;
-        this.writer = writer;
+        this.validation = validation;
         this.sync = sync;
         this.report = report;
         this.written = chain.tip();
@@ -104,7 +104,7 @@ final class Committer implements AutoCloseable {
     private void run() {
         try {
             while (!stopping || !queue.isEmpty()) {
-                if (queue.isEmpty() && failure().isEmpty() && writer.isBehind()) {
+                if (queue.isEmpty() && failure().isEmpty() && validation.isBehind()) {
                     catchUp();
                 } else {
                     commit(nextGroup());
@@ -119,12 +119,12 @@ final class Committer implements AutoCloseable {
     private void catchUp() {
         try {
             int size = 0;
-            while (size < GROUP_BYTES && queue.isEmpty() && writer.isBehind()) {
+            while (size < GROUP_BYTES && queue.isEmpty() && validation.isBehind()) {
                 step = CommitStep.REBUILDING;
-                size += writer.catchUp();
+                size += validation.catchUp();
             }
             if (syncAll()) {
-                writer.publish();
+                validation.publish();
             }
         } catch (RuntimeException e) {
             fail(e);
@@ -161,7 +161,7 @@ final class Committer implements AutoCloseable {
         if (good > 0 && syncAll()) {
             times.synced();
             chain.advance(written);
-            writer.publish();
+            validation.publish();
         } else {
             good = 0;
         }
@@ -201,7 +201,7 @@ final class Committer implements AutoCloseable {
     private void recover() {
         step = CommitStep.REOPENING;
         try {
-            writer.recover(() -> {
+            validation.recover(() -> {
                 database.reopen();
                 chain.recover();
             });
@@ -210,7 +210,7 @@ final class Committer implements AutoCloseable {
             interruption = failure;
             failure = null;
             mustReopen = false;
-            writer.publish();
+            validation.publish();
             LOG.info("Ledger writes resumed: channel={} height={}", channel, recovered);
         } catch (RuntimeException e) {
             fail(e);
@@ -244,7 +244,7 @@ final class Committer implements AutoCloseable {
                     block + " does not follow the block before it: its previous hash differs");
         }
         step = append.examined() == null ? CommitStep.WRITING : CommitStep.VALIDATING;
-        writer.write(append, () -> {
+        validation.write(append, () -> {
             times.validated();
             step = CommitStep.WRITING;
         });

@@ -29,7 +29,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -177,19 +176,14 @@ public final class LedgerDirectory implements AutoCloseable {
         return new ChainImport(BlockStore.open(channel, folders.of(channel)));
     }
 
-    /** Opens a channel's ledger that stores blocks and does not validate them. */
-    public RocksLedger open(ChannelId channel, Scheduler loop) {
-        return open(channel, loop, null);
-    }
-
     /**
      * Opens a channel's ledger and checks its end. One process may have it open at a time.
      *
      * @param loop where its answers go
-     * @param validation how its blocks are validated; null if they are only stored
+     * @param validation how its blocks are validated
      * @throws LedgerException if it is damaged or in use; the message says what to do
      */
-    public RocksLedger open(ChannelId channel, Scheduler loop, @Nullable ValidationSettings validation) {
+    public RocksLedger open(ChannelId channel, Scheduler loop, ValidationSettings validation) {
         if (!contains(channel)) {
             throw new IllegalStateException("there is no ledger of channel " + channel + "; join the channel first");
         }

@@ -13,6 +13,7 @@ import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.Tip;
 import dev.grapevine.ledger.blockstore.TrustedBlocks;
 import dev.grapevine.ledger.chain.MemoryShortException;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.index.ChannelIndexes;
@@ -49,10 +50,10 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final Executor readers;
     private final BlockStore store;
     private final Chain chain;
-    private final @Nullable Validation validation;
-    private final @Nullable SnapshotRequests snapshots;
+    private final Validation validation;
+    private final SnapshotRequests snapshots;
     private final @Nullable ChannelPrivateData privateData;
-    private final @Nullable Pruner pruner;
+    private final Pruner pruner;
     private final Committer committer;
     private final Meters.Gauge heightGauge;
     private final Meters.Gauge validatedHeight;
@@ -66,8 +67,8 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private RocksLedger(
             ChannelId channel,
             BlockStore store,
-            @Nullable ValidationSettings settings,
-            @Nullable SnapshotExport export,
+            ValidationSettings settings,
+            SnapshotExport export,
             Runnable sync,
             Scheduler loop,
             Executor readers,
@@ -82,18 +83,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.heightGauge = LEDGER_BLOCKCHAIN_HEIGHT.in(meters, channel.name());
         this.validatedHeight = LEDGER_VALIDATED_HEIGHT.in(meters, channel.name());
         this.validationStopped = LEDGER_VALIDATION_STOPPED.in(meters, channel.name());
-        this.validation = settings == null
-                ? null
-                : new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
-        this.privateData = validation == null ? null : validation.privateData(chain::height, loop, readers);
-        this.snapshots =
-                validation == null || export == null ? null : validation.snapshots(export, store.requestedSnapshots());
-        this.pruner =
-                validation == null ? null : validation.pruner(chain, this::currentState, privateData, this::changed);
-        BlockWriter writer = validation == null
-                ? (next, validated) -> store.write(next.block().block())
-                : validation;
-        this.committer = new Committer(channel.name(), store, chain, writer, sync, meters, this::report);
+        this.validation = new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
+        this.privateData = validation.privateData(chain::height, loop, readers);
+        this.snapshots = validation.snapshots(export, store.requestedSnapshots());
+        this.pruner = validation.pruner(chain, this::currentState, privateData, this::changed);
+        this.committer = new Committer(channel.name(), store, chain, validation, sync, meters, this::report);
         Meters.Gauge damaged = LEDGER_DAMAGED.in(meters, channel.name());
         store.damage().watch(() -> damaged.set(store.damage().finding().isPresent() ? 1 : 0));
         heightGauge.set((double) tip.height());
@@ -103,14 +97,14 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     /**
      * Opens a chain and closes its store if that fails.
      *
-     * @param export where snapshots go; null for nowhere
+     * @param export where snapshots go
      * @param sync makes written data durable: {@link BlockStore#sync}, except in tests of a missing sync
      */
     static RocksLedger open(
             ChannelId channel,
             BlockStore store,
-            @Nullable ValidationSettings settings,
-            @Nullable SnapshotExport export,
+            ValidationSettings settings,
+            SnapshotExport export,
             Runnable sync,
             Scheduler loop,
             Executor readers,
@@ -123,7 +117,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
             throw e;
         }
         ledger.committer.start();
-        ledger.indexes().ifPresent(ChannelIndexes::resume);
+        ledger.indexes().resume();
         return ledger;
     }
 
@@ -153,15 +147,14 @@ public final class RocksLedger implements Ledger, AutoCloseable {
 
     @Override
     public boolean hasComparableCommitHashes() {
-        return validation == null || validation.hasComparableHashes(height());
+        return validation.hasComparableHashes(height());
     }
 
     @Override
     public void append(VerifiedBlock block, Consumer<@Nullable Throwable> done) {
         if (closed.get()) {
             loop.execute(() -> done.accept(new IllegalStateException(obstacle().orElseThrow())));
-        } else if (!committer.offer(
-                new Append(block, validation == null ? null : validation.examine(block.block()), done))) {
+        } else if (!committer.offer(new Append(block, validation.examine(block.block()), done))) {
             loop.execute(() -> done.accept(new IllegalStateException("more than " + Committer.MAX_QUEUED
                     + " blocks of channel " + channel + " are waiting for the disk")));
         }
@@ -202,8 +195,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      * the chain's height while blocks of an earlier version are validated.
      */
     public long settledHeight() {
-        long height = chain.height();
-        return validation == null ? height : Math.min(height, validation.settledHeight());
+        return Math.min(chain.height(), validation.settledHeight());
     }
 
     /**
@@ -237,10 +229,9 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         store.markDamaged(what);
     }
 
-    /** Checks the whole ledger; empty if the ledger does not validate. */
-    public Optional<LedgerAudit> audit() {
-        return Optional.ofNullable(validation)
-                .map(any -> new LedgerAudit(channel, chain, any.current().store()));
+    /** Checks the whole ledger. */
+    public LedgerAudit audit() {
+        return new LedgerAudit(channel, chain, validation.current().store());
     }
 
     /** Whether it has been closed: then nothing can be read any more. */
@@ -249,8 +240,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     }
 
     /**
-     * Tells {@code listener} on the loop what has come of each block, in their order, once that is durable. Nothing is told of a
-     * ledger that does not validate.
+     * Tells {@code listener} on the loop what has come of each block, in their order, once that is durable.
      *
      * @return ends the subscription; may be called from any thread, as this method may
      */
@@ -262,7 +252,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     /** Number of blocks that have been validated: all of them, but for moments, unless there is an {@link #obstacle} or a rebuild. */
     @Override
     public long validatedHeight() {
-        return validation == null ? 0 : validation.validatedHeight();
+        return validation.validatedHeight();
     }
 
     /** As {@link Chain#trusted}, without reading from disk. */
@@ -280,51 +270,48 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         if (closed.get()) {
             return Optional.of("the ledger of channel " + channel + " is closed");
         }
-        return validation == null
-                ? Optional.of("this peer does not validate transactions")
-                : validation.channelState().obstacle();
+        return state().obstacle();
     }
 
     /**
      * The world state after the last block, for readers that may block.
      *
-     * @throws IllegalStateException if there is none: blocks are not validated, or some are yet to be
+     * @throws NoStateException if validation has stopped or is behind, or the ledger is closed
      */
     public ChannelState currentState() {
         Optional<String> obstacle = obstacle();
-        ChannelState state = state().filter(any -> obstacle.isEmpty())
-                .orElseThrow(() -> new IllegalStateException(
-                        "channel " + channel + " has no world state: " + obstacle.orElse("")));
+        if (obstacle.isPresent()) {
+            throw new NoStateException("channel " + channel + " has no world state: " + obstacle.get());
+        }
         // In this order, since a block may be committed between the two reads.
         long stored = Math.max(chain.height(), preResetHeight());
         long validated = validatedHeight();
         if (validated < stored) {
-            throw new IllegalStateException("the state of channel " + channel + " is being rebuilt: " + validated
-                    + " of " + stored + " blocks are validated");
+            throw new NoStateException("the state of channel " + channel + " is being rebuilt: " + validated + " of "
+                    + stored + " blocks are validated");
         }
-        return state;
+        return state();
     }
 
     /**
      * The state after the last block, with the private data that is here, to simulate transactions on. Close it.
      *
-     * @throws IllegalStateException as {@link #currentState}
+     * @throws NoStateException as {@link #currentState}
      */
     public LedgerMoment moment() {
         return currentState()
                 .moment(snapshot -> indexes()
-                        .orElseThrow()
                         .readers(snapshot, privateData == null ? PrivateValues.NONE : privateData.values(snapshot)));
     }
 
-    /** The indexes of the channel; empty for a ledger that does not validate. */
-    public Optional<ChannelIndexes> indexes() {
-        return Optional.ofNullable(validation).map(Validation::indexes);
+    /** The indexes of the channel. */
+    public ChannelIndexes indexes() {
+        return validation.indexes();
     }
 
-    /** The world state, for readers that may block; empty for a ledger that does not validate. */
-    public Optional<ChannelState> state() {
-        return Optional.ofNullable(validation).map(Validation::channelState);
+    /** The world state after the last validated block, for readers that may block. See {@link #currentState}. */
+    public ChannelState state() {
+        return validation.channelState();
     }
 
     /** The private data of the channel; empty if none is kept. */
@@ -332,14 +319,14 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         return Optional.ofNullable(privateData);
     }
 
-    /** The snapshots that are asked for; none can be if the ledger does not validate. */
-    public Optional<SnapshotRequests> snapshots() {
-        return Optional.ofNullable(snapshots);
+    /** The snapshots that are asked for. */
+    public SnapshotRequests snapshots() {
+        return snapshots;
     }
 
-    /** Removes old blocks; empty if the ledger does not validate. */
-    public Optional<Pruner> pruner() {
-        return Optional.ofNullable(pruner);
+    /** Removes old blocks. */
+    public Pruner pruner() {
+        return pruner;
     }
 
     private void changed() {
@@ -352,12 +339,9 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      *
      * @param from number of the first block whose signatures and reads are checked again; the codes of those before are taken over as
      *     long as they lead to the stored commit hashes
-     * @throws IllegalStateException if the ledger does not validate, began with a snapshot, or was pruned
+     * @throws IllegalStateException if the ledger began with a snapshot or was pruned
      */
     public void rebuild(long from) {
-        if (validation == null) {
-            throw new IllegalStateException("the ledger of channel " + channel + " does not validate blocks");
-        }
         validation.restart(from);
         committer.wake();
     }
@@ -382,11 +366,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        indexes().ifPresent(ChannelIndexes::close);
+        indexes().close();
         privateData().ifPresent(ChannelPrivateData::close);
-        pruner().ifPresent(Pruner::cancel);
+        pruner.cancel();
         store.close();
-        pruner().ifPresent(Pruner::close);
+        pruner.close();
         changed();
     }
 }

@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * Validates the blocks of a chain on the thread that writes it. As long as blocks before them have not been validated, those of an
  * earlier version for example, new ones are only stored: their turn comes when there is nothing else to write.
  */
-final class Validation implements BlockWriter {
+final class Validation {
     private static final Logger LOG = LoggerFactory.getLogger(Validation.class);
 
     /** Stored blocks that are validated between two messages about it. */
@@ -111,8 +111,8 @@ final class Validation implements BlockWriter {
         recovery.begin(judged);
     }
 
-    @Override
-    public void recover(Runnable reopening) {
+    /** Reopens the database after a disk error, and resumes with what is on the disk. */
+    void recover(Runnable reopening) {
         state.reopen(reopening);
         judged = chain.judgedHeight();
         // The listener has yet to hear of the blocks that have reached the disk despite the failure.
@@ -216,9 +216,12 @@ final class Validation implements BlockWriter {
         }
     }
 
-    /** Writes the next block, with its verdict if all blocks before it have one. */
-    @Override
-    public void write(Append next, Runnable validated) {
+    /**
+     * Writes the next block without a sync, and validates it if all earlier blocks are validated.
+     *
+     * @param validated runs between the validation and the write; not at all if the block is only stored
+     */
+    void write(Append next, Runnable validated) {
         Block block = next.block().block();
         if (obstacle != null || state.savepoint().height() != block.getHeader().getNumber()) {
             chain.write(block);
@@ -271,8 +274,8 @@ final class Validation implements BlockWriter {
                 fault);
     }
 
-    @Override
-    public void publish() {
+    /** Notifies the listener of the blocks validated so far, which are durable now. */
+    void publish() {
         judged = Math.max(judged, state.savepoint().height());
         recovery.check(settledHeight());
         decided.forEach(block -> claims.compare(block, hasComparableHashes(0)));
@@ -301,14 +304,12 @@ final class Validation implements BlockWriter {
     }
 
     /** Whether there are stored blocks that have not been validated and can be. */
-    @Override
-    public boolean isBehind() {
+    boolean isBehind() {
         return rebuildFrom != null || (obstacle == null && state.savepoint().height() < chain.height());
     }
 
-    /** Validates the next of the stored blocks. */
-    @Override
-    public int catchUp() {
+    /** Validates the next of the stored blocks, and returns its size in bytes. */
+    int catchUp() {
         Long from = rebuildFrom;
         if (from != null) {
             state.clear(from);

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -97,7 +98,7 @@ final class StoredPrivateValues implements PrivateValues {
                 && tables.chain.use(
                         open -> !PrivateBatch.purgedSince(open, collection, Set.of(keyHash), entry.version())
                                 .isEmpty())) {
-            throw new IllegalStateException(
+            throw new ReadRefusedException(
                     "a key of collection " + collection + " was purged while it was being read; try again");
         }
         return entry;

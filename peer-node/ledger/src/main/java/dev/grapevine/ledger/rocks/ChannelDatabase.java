@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
@@ -189,8 +190,8 @@ public abstract class ChannelDatabase implements AutoCloseable {
         return new Hold(open);
     }
 
-    private IllegalStateException closedFault() {
-        return new IllegalStateException("the ledger of channel " + channel + " is closed");
+    private NoStateException closedFault() {
+        return new NoStateException("the ledger of channel " + channel + " is closed");
     }
 
     /** A claim to the open database. */

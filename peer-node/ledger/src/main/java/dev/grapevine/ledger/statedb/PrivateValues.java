@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.RetryLaterException;
@@ -45,7 +46,7 @@ public interface PrivateValues {
     /**
      * Checks a value that another reader has found in the snapshot, before it is served.
      *
-     * @throws IllegalStateException if its key has been purged since
+     * @throws ReadRefusedException if its key has been purged since
      */
     default void requireNotPurged(Space collection, KeyedEntry found) {
         // Without a store of private data, nothing is purged.

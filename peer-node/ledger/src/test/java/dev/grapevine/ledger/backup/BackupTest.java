@@ -190,7 +190,7 @@ class BackupTest {
         }
         switchTo(restore(taken.get(taken.size() / 2)));
         growTo(30);
-        assertThat(ledger.state().orElseThrow().savepoint().commitHash()).isEqualTo(commitHash(30));
+        assertThat(ledger.state().savepoint().commitHash()).isEqualTo(commitHash(30));
     }
 
     @Test
@@ -226,7 +226,7 @@ class BackupTest {
     @Test
     void aRestoredDirectoryHasPackagesMarksAndSnapshotRequestsAndOnlyItsOwnerCanReadIt() throws IOException {
         addPausedChannel();
-        ledger.snapshots().orElseThrow().submit(20).value();
+        ledger.snapshots().submit(20).value();
         Files.writeString(data.resolve("incarnation"), "17");
         Files.writeString(data.resolve("priv_sk"), "a key");
 
@@ -248,7 +248,7 @@ class BackupTest {
         }
         switchTo(restored);
         assertThat(ledgers.marks().has(OTHER, Mark.PAUSED)).isTrue();
-        assertThat(ledger.snapshots().orElseThrow().pending()).containsExactly(20L);
+        assertThat(ledger.snapshots().pending()).containsExactly(20L);
     }
 
     @Test

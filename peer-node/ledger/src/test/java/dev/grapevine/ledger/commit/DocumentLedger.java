@@ -139,7 +139,6 @@ final class DocumentLedger implements AutoCloseable {
     void declare(String columns) {
         IndexDefinition index = MemoryDocuments.index("{'index':{'fields':" + columns + "},'ddoc':'d','name':'n'}");
         ledger.indexes()
-                .orElseThrow()
                 .catalog()
                 .declare(
                         "shop",
@@ -183,7 +182,7 @@ final class DocumentLedger implements AutoCloseable {
 
     /** Exports a snapshot after the last block. */
     Path snapshot(Path root) {
-        SnapshotRequests requests = ledger.snapshots().orElseThrow();
+        SnapshotRequests requests = ledger.snapshots();
         long block = requests.submit(0).value();
         await(() -> requests.pending().isEmpty());
         return root.resolve("+snapshots/completed/" + NAME.name() + "/" + block);

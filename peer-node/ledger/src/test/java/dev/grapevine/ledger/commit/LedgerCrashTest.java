@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.chain.KilledProcess;
 import dev.grapevine.ledger.chain.KilledProcess.Life;
-import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.VirtualTime;
 import java.nio.file.Path;
@@ -45,7 +44,7 @@ class LedgerCrashTest {
         }
 
         LedgerDirectory directory = LedgerDirectory.open(root, Meters.NONE);
-        try (RocksLedger ledger = directory.open(TestChain.CHANNEL, new VirtualTime(1).newNode())) {
+        try (RocksLedger ledger = TestLedgers.open(directory, new VirtualTime(1).newNode())) {
             assertThat(ledger.height()).isGreaterThanOrEqualTo(acknowledged);
             assertThat(ledger.chain().verify().blocks()).isEqualTo(ledger.height());
         }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.rocks.Keys;
@@ -192,16 +191,14 @@ class LedgerDamageTest {
     @Test
     void tellsEveryListenerWhenTheDiskFails() throws Exception {
         EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
-        BlockStore store =
-                BlockStore.open(TestChain.CHANNEL, root.resolve("harbour").resolve("chain"));
+        open().close();
         Runnable full = () -> {
             throw new LedgerException("No space left on device", null);
         };
         List<@Nullable Throwable> outcomes = new ArrayList<>();
         CompletableFuture<Void> both = new CompletableFuture<>();
 
-        try (RocksLedger ledger =
-                RocksLedger.open(TestChain.CHANNEL, store, null, null, full, loop, Runnable::run, Meters.NONE)) {
+        try (RocksLedger ledger = TestLedgers.withSync(root, full, loop)) {
             for (int i = 0; i < 2; i++) {
                 ledger.append(new TestChain().after(1, ledger.lastHash(), 10), failure -> {
                     outcomes.add(failure);
@@ -256,7 +253,7 @@ class LedgerDamageTest {
     }
 
     private RocksLedger open() {
-        return directory.open(TestChain.CHANNEL, new VirtualTime(1).newNode());
+        return TestLedgers.open(directory, new VirtualTime(1).newNode());
     }
 
     private void appendBlocks(int count) {

@@ -158,7 +158,7 @@ class LedgerOfSnapshotTest {
     }
 
     private SnapshotRequests snapshots() {
-        return ledger.snapshots().orElseThrow();
+        return ledger.snapshots();
     }
 
     private SnapshotMetadata taken(long block) throws IOException {
@@ -171,7 +171,7 @@ class LedgerOfSnapshotTest {
         assertThat(snapshots().submit(FIRST + 9).value()).isEqualTo(FIRST + 9);
         append(FIRST, FIRST + 10);
         String expected;
-        try (StoreView view = ledger.state().orElseThrow().view()) {
+        try (StoreView view = ledger.state().view()) {
             expected = SnapshotWriter.write(
                     root.resolve("expected"),
                     RecordedChain.CHANNEL,

@@ -2,9 +2,7 @@ package dev.grapevine.ledger.commit;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
-import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.EventLoop;
 import dev.grapevine.proto.time.Scheduler;
@@ -55,12 +53,7 @@ final class LedgerProcess {
         if (!directory.contains(TestChain.CHANNEL)) {
             directory.create(TestChain.CHANNEL, TestChain.genesis());
         }
-        if (sync) {
-            return directory.open(TestChain.CHANNEL, loop);
-        }
-        BlockStore store =
-                BlockStore.open(TestChain.CHANNEL, ChannelFolders.open(root).of(TestChain.CHANNEL));
-        return RocksLedger.open(TestChain.CHANNEL, store, null, null, () -> {}, loop, Runnable::run, Meters.NONE);
+        return sync ? TestLedgers.open(directory, loop) : TestLedgers.withSync(root, () -> {}, loop);
     }
 
     private static void fail(Throwable why) {

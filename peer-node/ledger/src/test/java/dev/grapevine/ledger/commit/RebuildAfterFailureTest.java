@@ -45,7 +45,14 @@ class RebuildAfterFailureTest {
 
         try (EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
                 RocksLedger ledger = RocksLedger.open(
-                        HandmadeChannel.NAME, store, settings, null, sync, loop, Runnable::run, Meters.NONE)) {
+                        HandmadeChannel.NAME,
+                        store,
+                        settings,
+                        TestLedgers.exportIn(chain.getParent()),
+                        sync,
+                        loop,
+                        Runnable::run,
+                        Meters.NONE)) {
             validated.join();
             ledger.rebuild(0);
             copied.join();

@@ -24,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.Metadata;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RocksLedgerTest {
+    private static final byte INVALID = TxValidationCode.BAD_COMMON_HEADER_VALUE;
+
     @TempDir
     Path root;
 
@@ -44,7 +48,7 @@ class RocksLedgerTest {
     void create() throws Exception {
         directory = LedgerDirectory.open(root, Meters.NONE);
         directory.create(TestChain.CHANNEL, TestChain.genesis());
-        ledger = directory.open(TestChain.CHANNEL, loop);
+        ledger = TestLedgers.open(directory, loop);
     }
 
     @AfterEach
@@ -83,7 +87,7 @@ class RocksLedgerTest {
         assertThat(chain.blockByHash(block.headerHash())).isEqualTo(stored);
         assertThat(chain.blockByTransaction("second")).isEqualTo(stored);
         assertThat(chain.transaction("second"))
-                .contains(new StoredTransaction(TestChain.transaction("second", "content"), 1, 1, 254));
+                .contains(new StoredTransaction(TestChain.transaction("second", "content"), 1, 1, INVALID));
         assertThat(chain.info()).isEqualTo(new ChainInfo(2, block.headerHash(), block.previousHash()));
         assertThat(chain.transaction("third")).isEmpty();
         assertThat(chain.block(2)).isEmpty();
@@ -123,8 +127,12 @@ class RocksLedgerTest {
         assertThat(stored.getMetadata().getMetadata(0))
                 .isEqualTo(received.block().getMetadata().getMetadata(0));
         assertThat(stored.getMetadata().getMetadata(1).toStringUtf8()).isEqualTo("last config");
-        assertThat(stored.getMetadata().getMetadata(2)).isEqualTo(ByteString.copyFrom(new byte[] {-2, -2}));
-        assertThat(stored.getMetadata().getMetadata(4)).isEmpty();
+        assertThat(stored.getMetadata().getMetadata(2)).isEqualTo(ByteString.copyFrom(new byte[] {INVALID, INVALID}));
+        assertThat(stored.getMetadata().getMetadata(4))
+                .isEqualTo(Metadata.newBuilder()
+                        .setValue(ledger.state().savepoint().commitHash())
+                        .build()
+                        .toByteString());
     }
 
     @Test
@@ -164,7 +172,7 @@ class RocksLedgerTest {
         ledger.close();
         Files.delete(height);
         Files.createSymbolicLink(height, FULL);
-        ledger = directory.open(TestChain.CHANNEL, loop);
+        ledger = TestLedgers.open(directory, loop);
         for (VerifiedBlock block : List.of(three.get(0), three.get(1), three.get(0))) {
             assertThatThrownBy(() -> append(block)).cause().hasMessageContaining("No space left");
         }
@@ -247,7 +255,7 @@ class RocksLedgerTest {
         append(three.get(1));
         ledger.close();
 
-        ledger = directory.open(TestChain.CHANNEL, loop);
+        ledger = TestLedgers.open(directory, loop);
         append(three.get(2));
 
         assertThat(ledger.height()).isEqualTo(4);
@@ -259,7 +267,11 @@ class RocksLedgerTest {
     void letsAReaderFollowTheChainAsItGrows() throws Exception {
         ChainCursor cursor = ledger.chain().from(0);
         CompletableFuture<Long> grown = new CompletableFuture<>();
-        ledger.onChange(() -> grown.complete(ledger.height()));
+        ledger.onChange(() -> {
+            if (ledger.height() > 1) {
+                grown.complete(ledger.height());
+            }
+        });
 
         assertThat(cursor.next()).isPresent();
         assertThat(cursor.next()).isEmpty();

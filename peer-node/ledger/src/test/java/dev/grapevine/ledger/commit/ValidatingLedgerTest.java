@@ -8,6 +8,7 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.rocks.ChannelFolders;
@@ -22,6 +23,7 @@ import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.time.EventLoop;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +37,6 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,15 @@ class ValidatingLedgerTest {
         directory.create(RecordedChain.CHANNEL, RECORDED.get(0).toByteString());
     }
 
-    private void open(@Nullable ValidationSettings settings) {
+    private void storeWithoutValidation(List<Block> blocks) throws IOException {
+        try (ChainImport stored = directory.importInto(RecordedChain.CHANNEL)) {
+            for (Block block : blocks) {
+                stored.append(block);
+            }
+        }
+    }
+
+    private void open(ValidationSettings settings) {
         ledger = directory.open(RecordedChain.CHANNEL, loop, settings);
         ledger.onValidated(validated::add);
     }
@@ -99,20 +108,16 @@ class ValidatingLedgerTest {
 
     /** Blocks that come before the first is validated get their verdicts when there is nothing else to write. */
     private void awaitVerdicts() {
-        ledger.state().ifPresent(state -> {
-            while (state.obstacle().isEmpty()
-                    && state.savepoint().height() < ledger.chain().height()) {
-                Thread.onSpinWait();
-            }
-        });
+        while (ledger.obstacle().isEmpty()
+                && ledger.state().savepoint().height() < ledger.chain().height()) {
+            Thread.onSpinWait();
+        }
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void resumesTheValidationOfStoredBlocksWithoutANewBlockOnceTheDiskWorksAgain() throws Exception {
-        open(null);
-        append(RECORDED.subList(1, 10));
-        ledger.close();
+        storeWithoutValidation(RECORDED.subList(1, 10));
         Path height = ChannelFolders.heightMark(root.resolve(RecordedChain.CHANNEL.name() + "/chain"));
         Files.delete(height);
         Files.createSymbolicLink(height, Path.of("/dev/full"));
@@ -144,7 +149,7 @@ class ValidatingLedgerTest {
         append(RECORDED.subList(1, 60));
 
         assertThat(verdicts(ledger.chain().blocks(0, 59, Long.MAX_VALUE))).isEqualTo(VERDICTS.subList(0, 60));
-        assertThat(ledger.state().orElseThrow().savepoint().height()).isEqualTo(60);
+        assertThat(ledger.state().savepoint().height()).isEqualTo(60);
     }
 
     @Test
@@ -160,10 +165,7 @@ class ValidatingLedgerTest {
 
     @Test
     void validatesBlocksThatItHasHadBefore() throws Exception {
-        open(null);
-        append(RECORDED.subList(1, 40));
-        assertThat(ledger.state()).isEmpty();
-        ledger.close();
+        storeWithoutValidation(RECORDED.subList(1, 40));
 
         open(SETTINGS);
         append(RECORDED.subList(40, 50));
@@ -196,7 +198,7 @@ class ValidatingLedgerTest {
     void computesEverythingAnewOnDemand(long from) throws Exception {
         open(SETTINGS);
         append(RECORDED.subList(1, 60));
-        Savepoint before = ledger.state().orElseThrow().savepoint();
+        Savepoint before = ledger.state().savepoint();
         while (validated.take().number() < 59) {
             assertThat(validated).hasSizeLessThan(60);
         }
@@ -209,7 +211,7 @@ class ValidatingLedgerTest {
         for (int number = 0; number < 60; number++) {
             assertThat(validated.take().number()).isEqualTo(number);
         }
-        assertThat(ledger.state().orElseThrow().savepoint()).isEqualTo(before);
+        assertThat(ledger.state().savepoint()).isEqualTo(before);
         try (LedgerMoment moment = ledger.moment()) {
             assertThat(moment.revision())
                     .isEqualTo(ledger.currentState().revision())
@@ -227,7 +229,7 @@ class ValidatingLedgerTest {
 
         append(following);
 
-        ChannelState state = ledger.state().orElseThrow();
+        ChannelState state = ledger.state();
         assertThat(state.savepoint().height()).isEqualTo(170);
         assertThat(state.obstacle()).hasValueSatisfying(why -> assertThat(why).contains("block 170"));
         assertThat(ledger.settledHeight()).isEqualTo(172);
@@ -240,7 +242,7 @@ class ValidatingLedgerTest {
     void tellsWhatTransactionsHaveMadeOfAKey() throws Exception {
         open(SETTINGS);
         append(RECORDED.subList(1, 60));
-        ChannelState state = ledger.state().orElseThrow();
+        ChannelState state = ledger.state();
         ByteString key = ByteString.copyFromUtf8("m0055");
 
         List<KeyModification> history = state.history(CHAINCODE, key, 10, Long.MAX_VALUE);

@@ -152,7 +152,7 @@ class PrunerTest {
     }
 
     private Pruner pruner() {
-        return ledger.pruner().orElseThrow();
+        return ledger.pruner();
     }
 
     private PruneSummary pruneAll() throws IOException {

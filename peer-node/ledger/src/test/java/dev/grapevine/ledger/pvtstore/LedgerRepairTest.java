@@ -195,8 +195,7 @@ class LedgerRepairTest {
             assertThat(open.damage()).isEmpty();
             pullMissingSets(open, outcome);
             assertThat(answers(open)).containsAllEntriesOf(rightAnswers(kind.equals("transient") ? certain : ""));
-            return assertThat(open.audit().orElseThrow().run(new Pace(0, Progress.NONE)))
-                    .hasSize(0);
+            return assertThat(open.audit().run(new Pace(0, Progress.NONE))).hasSize(0);
         });
     }
 
@@ -321,7 +320,7 @@ class LedgerRepairTest {
     }
 
     private void pruneAndDamage() throws IOException {
-        ledger.open(open -> open.pruner().orElseThrow().prune(height - 1, Optional.empty(), Progress.NONE));
+        ledger.open(open -> open.pruner().prune(height - 1, Optional.empty(), Progress.NONE));
         Files.delete(file("state", 0));
     }
 
@@ -366,8 +365,7 @@ class LedgerRepairTest {
         ledger.open(open -> {
             assertThat(answers(open)).isEqualTo(rightAnswers);
             Files.write(file(kind, 0), new byte[10]);
-            return assertThat(open.audit().orElseThrow().run(new Pace(0, Progress.NONE)))
-                    .hasSize(1);
+            return assertThat(open.audit().run(new Pace(0, Progress.NONE))).hasSize(1);
         });
 
         assertThatThrownBy(ledger::backUp).hasMessageContaining("is damaged");
@@ -385,7 +383,7 @@ class LedgerRepairTest {
             channel.chain.sync();
         }
 
-        assertThat(ledger.<List<String>>open(open -> open.audit().orElseThrow().run(new Pace(0, Progress.NONE))))
+        assertThat(ledger.<List<String>>open(open -> open.audit().run(new Pace(0, Progress.NONE))))
                 .singleElement()
                 .asString()
                 .startsWith("a private write set of transaction 5:0");
@@ -412,8 +410,7 @@ class LedgerRepairTest {
                     .hasMessageContaining("synced writes are lost");
             assertThat(open.damage()).isPresent();
 
-            assertThat(open.audit().orElseThrow().run(new Pace(0, Progress.NONE)))
-                    .isEmpty();
+            assertThat(open.audit().run(new Pace(0, Progress.NONE))).isEmpty();
             assertThat(backup.ofRunning(Optional.empty(), any -> Optional.of(open), Progress.NONE)
                             .manifest()
                             .number())

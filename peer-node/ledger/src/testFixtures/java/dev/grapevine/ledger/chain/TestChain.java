@@ -5,6 +5,7 @@ import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
@@ -38,7 +39,7 @@ public final class TestChain {
     }
 
     public static ByteString genesis() {
-        return ModelledCrypto.block(CHANNEL, 0, ByteString.EMPTY, List.of(payload(0, 100)));
+        return HandmadeChannel.genesisOf(CHANNEL).toByteString();
     }
 
     /** The block that comes after those of {@code chain}: the same each time it is asked for. */

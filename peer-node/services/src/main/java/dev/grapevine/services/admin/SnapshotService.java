@@ -98,12 +98,9 @@ public final class SnapshotService extends SnapshotGrpc.SnapshotImplBase {
 
     /** Refused if this peer does not keep the state that belongs in a snapshot. */
     private static Verdict<SnapshotRequests> requests(ServedChannel channel) {
-        String why = channel.ledger()
-                .state()
-                .map(state -> state.obstacle().orElse(""))
-                .orElse("this peer does not validate transactions");
+        String why = channel.ledger().state().obstacle().orElse("");
         return why.isEmpty()
-                ? Verdict.accepted(channel.ledger().snapshots().orElseThrow())
+                ? Verdict.accepted(channel.ledger().snapshots())
                 : Verdict.rejected(
                         "no-state",
                         "there is no world state of channel " + channel.id() + " to take a snapshot of: " + why);

@@ -3,6 +3,7 @@ package dev.grapevine.services.deliver;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.ledger.chain.MemoryShortException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.services.LargeResponses;
@@ -266,7 +267,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
     private Optional<Block> unlessPruned(DeliverChain chain) {
         try {
             return Optional.of(chain.block(next));
-        } catch (IllegalStateException missing) {
+        } catch (ReadRefusedException missing) {
             if (Long.compareUnsigned(next, chain.first()) >= 0) {
                 throw missing;
             }

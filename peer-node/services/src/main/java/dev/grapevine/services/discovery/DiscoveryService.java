@@ -12,6 +12,7 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.UnexpectedFailures;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.services.plan.EndorsementPlan;
@@ -102,7 +103,10 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
         for (Query query : request.getQueriesList()) {
             response = response.thenCompose(results -> answering.answer(query).thenApply(results::addResults));
         }
-        LaterResponses.send(client, response.thenApply(Response.Builder::build));
+        LaterResponses.send(
+                client,
+                response.thenApply(Response.Builder::build)
+                        .whenComplete((sent, failure) -> UnexpectedFailures.log(failure)));
     }
 
     private static void refuse(StreamObserver<Response> client, String why) {

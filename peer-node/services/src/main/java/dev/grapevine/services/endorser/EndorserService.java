@@ -2,6 +2,7 @@ package dev.grapevine.services.endorser;
 
 import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.endorse.Answer;
+import dev.grapevine.chaincode.endorse.ProposalCheck;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.proposal.ProposalException;
@@ -15,6 +16,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.UnexpectedFailures;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -39,7 +41,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
     private static final int ED25519_BYTES = 64;
 
     private final ServedChannels channels;
-    private final AccessControl access;
+    private final ProposalCheck check;
     private final Map<String, SystemChaincode> system;
     private final ApplicationChaincodes applications;
     private final SigningIdentity self;
@@ -57,7 +59,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         this.settings = settings;
         this.running = new FairLimit(settings.concurrency(), FAIRNESS);
         this.channels = channels;
-        this.access = access;
+        this.check = new ProposalCheck(channels, access::checkMember, settings.metrics());
         this.self = self;
         this.applications = applications;
         this.system = Map.of(
@@ -105,6 +107,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
                         client.onNext(response);
                         client.onCompleted();
                     } else {
+                        UnexpectedFailures.log(failure);
                         client.onError(Status.fromThrowable(failure).asRuntimeException());
                     }
                 });
@@ -147,10 +150,10 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
             return admit(proposal, purpose);
         }
         try {
-            proposal.requireGoodHeader();
-            return invoke(chaincode, proposal);
+            return check.channelAndHeader(proposal)
+                    .map(refusal -> CompletableFuture.completedFuture(refusal.unsigned()))
+                    .orElseGet(() -> invoke(chaincode, proposal));
         } catch (ProposalException malformed) {
-            settings.metrics().invalid();
             return CompletableFuture.failedFuture(Status.INVALID_ARGUMENT
                     .withDescription(malformed.getMessage())
                     .asRuntimeException());
@@ -187,16 +190,11 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
             // Such a proposal must come from our own organisation, whatever it asks for.
             requireMember(proposal);
         }
-        if (!proposal.channel().isEmpty() && channels.find(proposal.channel()).isEmpty()) {
-            return CompletableFuture.completedFuture(Answer.refusal("channel '" + proposal.channel() + "' not found")
-                    .unsigned());
-        }
         long begun = System.nanoTime();
         return chaincode.invoke(proposal).thenCompose(response -> {
             if (response.getStatus() != SystemChaincode.OK
                     && !proposal.channel().isEmpty()) {
-                // Each function has checked its policy, which a non-member fails too, but Fabric has other words for
-                // that.
+                // The function's policy admits only members, so a successful call needs no second signature check.
                 requireMember(proposal);
             }
             Answer answer = Answer.ofSystemChaincode(proposal, response);
@@ -205,11 +203,10 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
     }
 
     private void requireMember(UnpackedProposal proposal) {
-        access.checkMember(proposal.channel(), proposal.creator()).ifPresent(why -> {
-            settings.metrics().invalid();
-            throw Status.UNKNOWN
-                    .withDescription("error validating proposal: " + why.detail())
-                    .asRuntimeException();
-        });
+        try {
+            check.requireMember(proposal);
+        } catch (ProposalException e) {
+            throw Status.UNKNOWN.withDescription(e.getMessage()).asRuntimeException();
+        }
     }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.PrivateKeyValue;
 import dev.grapevine.ledger.access.QueryPage;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.query.QueryExecution;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
@@ -34,7 +35,7 @@ final class QueryPages {
      * Reads a page.
      *
      * @param arguments the query, the page size and the bookmark
-     * @return fails with an {@link IllegalArgumentException} or an {@link IllegalStateException} whose message is for the client
+     * @return fails with an {@link IllegalArgumentException} or a {@link ReadRefusedException} whose message is for the client
      */
     static CompletableFuture<ByteString> read(ChannelLedger ledger, Space space, List<ByteString> arguments) {
         String chaincode = space.namespace().toStringUtf8();
@@ -79,7 +80,7 @@ final class QueryPages {
                         page -> message(page, state).toByteString())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         failure.getCause() instanceof TimeoutException
-                                ? new IllegalStateException("the query has not found a page within "
+                                ? new ReadRefusedException("the query has not found a page within "
                                         + TIMEOUT.toSeconds() + " s; it needs an index, or the peer is overloaded")
                                 : failure));
     }

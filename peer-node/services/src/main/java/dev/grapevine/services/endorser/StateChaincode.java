@@ -9,6 +9,7 @@ import com.google.protobuf.Message;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.form.ClaimedTime;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
@@ -80,8 +81,8 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
             return function.startsWith("GetPrivateData")
                     ? queryPrivate(function, channel.get(), arguments, proposal.creator())
                     : query(function, channel.get(), arguments);
-        } catch (IllegalStateException noState) {
-            return completedFuture(error(String.valueOf(noState.getMessage())));
+        } catch (ReadRefusedException refused) {
+            return completedFuture(error(String.valueOf(refused.getMessage())));
         }
     }
 
@@ -130,7 +131,7 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
         ChannelPrivateData data = channel.ledger()
                 .privateData()
                 .filter(kept -> kept.exists(collection))
-                .orElseThrow(() -> new IllegalStateException(
+                .orElseThrow(() -> new ReadRefusedException(
                         "chaincode '" + arguments.get(1).toStringUtf8() + "' has no collection '"
                                 + arguments.get(2).toStringUtf8() + "'"));
         if (!function.equals("GetPrivateDataHash")
@@ -201,11 +202,10 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
     private static CompletableFuture<Response> respond(CompletableFuture<ByteString> payload) {
         return payload.thenApply(bytes -> success(bytes)).exceptionallyCompose(failure -> {
             Throwable cause = failure.getCause();
-            // A cancellation is an IllegalStateException too, but has no message.
             if (cause instanceof CancellationException) {
                 return CompletableFuture.failedFuture(Status.CANCELLED.asRuntimeException());
             }
-            return cause instanceof IllegalStateException || cause instanceof IllegalArgumentException
+            return cause instanceof ReadRefusedException || cause instanceof IllegalArgumentException
                     ? completedFuture(error(String.valueOf(cause.getMessage())))
                     : CompletableFuture.failedFuture(failure);
         });

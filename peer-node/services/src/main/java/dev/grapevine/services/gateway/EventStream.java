@@ -1,6 +1,7 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.ledger.access.CommittedBlock;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.deliver.AuthorisedReader;
@@ -119,7 +120,7 @@ final class EventStream implements Flow.Subscriber<CommittedBlock> {
         ChaincodeEventsResponse events;
         try {
             events = selection.of(block);
-        } catch (IllegalStateException undecided) {
+        } catch (NoStateException undecided) {
             end(GatewayErrors.of(undecided));
             return;
         }

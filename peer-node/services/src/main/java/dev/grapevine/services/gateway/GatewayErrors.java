@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway;
 
 import com.google.protobuf.Any;
 import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.services.UnexpectedFailures;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
@@ -42,6 +43,7 @@ final class GatewayErrors {
         if (cause instanceof StatusRuntimeException refusal) {
             return refusal;
         }
+        UnexpectedFailures.log(cause);
         return cause instanceof CancellationException
                 ? of(Status.Code.CANCELLED, "the call has ended")
                 : of(Status.Code.ABORTED, String.valueOf(cause.getMessage()));

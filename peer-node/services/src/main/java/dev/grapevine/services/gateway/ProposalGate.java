@@ -3,6 +3,7 @@ package dev.grapevine.services.gateway;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeer;
@@ -55,7 +56,7 @@ record ProposalGate(ServedChannels channels) {
     private static Optional<StaleReads> stale(ServedChannel channel) {
         try {
             return Optional.of(new StaleReads(channel.state()));
-        } catch (IllegalStateException noState) {
+        } catch (NoStateException noState) {
             return Optional.empty();
         }
     }

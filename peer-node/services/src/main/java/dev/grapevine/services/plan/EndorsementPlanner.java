@@ -1,6 +1,7 @@
 package dev.grapevine.services.plan;
 
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.ServedChannel;
@@ -46,7 +47,7 @@ public final class EndorsementPlanner {
             return channel.state()
                     .ofDefinitions(config, definitions -> InterestReader.read(interest, config, definitions))
                     .map(requirements -> new EndorsementPlanner(requirements, config, peers));
-        } catch (UndecidableException | IllegalStateException e) {
+        } catch (UndecidableException | NoStateException e) {
             return Verdict.rejected("no-state", String.valueOf(e.getMessage()));
         }
     }

@@ -45,7 +45,7 @@ class SnapshotServiceTest {
     void aRequestNamesAChannelWhoseStateIsHere() {
         assertRefused("admin", "", "missing channel ID");
         assertRefused("admin", "other", "cannot find ledger for channel other");
-        assertRefused("admin", RecordedLedger.NAME, "this peer does not validate transactions");
+        assertRefused("admin", RecordedLedger.NAME, "to take a snapshot of: block 0 cannot be validated");
     }
 
     private void assertRefused(String caller, String channel, String why) {

@@ -105,14 +105,7 @@ class ChaincodeEventsTest {
     @Test
     void failsRatherThanSkipEventsIfTheClientsLastTransactionWasPruned() throws IOException {
         ledger.commit(FIRST + 2);
-        ledger.channels
-                .all()
-                .iterator()
-                .next()
-                .ledger()
-                .pruner()
-                .orElseThrow()
-                .prune(FIRST + 1, Optional.empty(), Progress.NONE);
+        ledger.channels.all().iterator().next().ledger().pruner().prune(FIRST + 1, Optional.empty(), Progress.NONE);
 
         Received<ChaincodeEventsResponse> events = listen(request().setAfterTransactionId(RecordedLedger.id(FIRST, 0)));
 

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.query;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.StateEntry;
@@ -23,17 +24,17 @@ public interface Documents {
     @Nullable
     StateEntry get(ByteString key);
 
-    /** Is asked before a value is parsed; throws an {@link IllegalStateException} if it is too large for that. */
+    /** Is asked before a value is parsed; throws a {@link ReadRefusedException} if it is too large for that. */
     default void admit(ByteString value) {
         // Values that are in memory already need no room.
     }
 
-    /** Is asked during the work on one document; throws an {@link IllegalStateException} once nobody waits for the query. */
+    /** Is asked during the work on one document; throws a {@link ReadRefusedException} once nobody waits for the query. */
     default void requireWanted() {
         // The query can still be left between two documents.
     }
 
-    /** Is asked before a result is served; throws an {@link IllegalStateException} if its key has been purged since the moment. */
+    /** Is asked before a result is served; throws a {@link ReadRefusedException} if its key has been purged since the moment. */
     default void requireNotPurged(KeyedEntry result) {
         // Public keys are never purged.
     }

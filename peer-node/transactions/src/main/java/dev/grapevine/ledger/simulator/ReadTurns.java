@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.simulator;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.document.Document;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -33,7 +34,7 @@ public final class ReadTurns {
      *
      * @param isAbandoned whether nobody waits for the result any more
      * @throws RetryLaterException if the work needs memory that others hold; cursors keep their positions
-     * @throws IllegalStateException if a value is too large for the heap, or the work is abandoned
+     * @throws ReadRefusedException if a value is too large for the heap, or the work is abandoned
      */
     public <T> T run(BooleanSupplier isAbandoned, Supplier<T> work) {
         abandoned = isAbandoned;
@@ -75,15 +76,15 @@ public final class ReadTurns {
 
     private static void requireShare(String what, int size, int share) {
         if (size > HEAP / share) {
-            throw new IllegalStateException(what + " of " + size + " bytes is too large to read: the limit is 1/"
-                    + share + " of this peer's heap, or " + HEAP / share + " bytes; give the peer a larger heap");
+            throw new ReadRefusedException(what + " of " + size + " bytes is too large to read: the limit is 1/" + share
+                    + " of this peer's heap, or " + HEAP / share + " bytes; give the peer a larger heap");
         }
     }
 
-    /** Ends the turn with an {@link IllegalStateException} if its work is abandoned. */
+    /** Ends the turn with a {@link ReadRefusedException} if its work is abandoned. */
     public void requireWanted() {
         if (abandoned != null && abandoned.getAsBoolean()) {
-            throw new IllegalStateException("the query is stopped, because its caller no longer waits for it");
+            throw new ReadRefusedException("the query is stopped, because its caller no longer waits for it");
         }
     }
 
