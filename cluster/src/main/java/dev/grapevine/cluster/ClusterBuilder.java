@@ -12,6 +12,7 @@ import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a member of a cluster, and starts it. */
+/** Configures and starts a member of a cluster. {@link Cluster#of} creates the builder, which is not thread-safe. */
+@PublicApi
 public final class ClusterBuilder {
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,63}");
 
@@ -46,7 +48,12 @@ public final class ClusterBuilder {
         this.listenAddress = address;
     }
 
-    /** Addresses of other members, {@code host:port}. Of a name all addresses are tried. The first member needs none. */
+    /**
+     * Sets the members to dial at startup, each as {@code host:port}. All addresses of a host name are tried. The first
+     * member of a cluster needs no seeds.
+     *
+     * @throws IllegalArgumentException if an address is malformed
+     */
     public ClusterBuilder seeds(String... addresses) {
         seeds = Stream.of(addresses)
                 .map(each -> Endpoint.parse(each)
@@ -57,13 +64,17 @@ public final class ClusterBuilder {
         return this;
     }
 
-    /** Sets the properties that others see at first. */
+    /** Sets the member's initial properties, which other members see. */
     public ClusterBuilder properties(Map<String, String> initial) {
         properties = Map.copyOf(initial);
         return this;
     }
 
-    /** Keeps clusters apart that have certificates of one authority: members with different labels never meet. */
+    /**
+     * Names the cluster. Members with different labels never meet, even if they share a CA.
+     *
+     * @throws IllegalArgumentException unless the label has at most 64 letters, digits, dots, hyphens and underscores
+     */
     public ClusterBuilder label(String name) {
         if (!LABEL.matcher(name).matches()) {
             throw new IllegalArgumentException("'" + name
@@ -73,17 +84,17 @@ public final class ClusterBuilder {
         return this;
     }
 
-    /** How soon failures are noticed: {@link LivenessConfig#lan()}, {@link LivenessConfig#wan()} or {@link LivenessConfig#local()}. */
+    /** Sets the timing of failure detection. The default is {@link LivenessConfig#lan()}. */
     public ClusterBuilder pace(LivenessConfig chosen) {
         pace = chosen;
         return this;
     }
 
     /**
-     * Reads intervals, the failure detector and who may write what from a file with the keys of Fabric's {@code core.yaml} below {@code peer.gossip}, in
-     * place of {@link #pace}.
+     * Reads the intervals, the failure detector and the write policies from the keys below {@code peer.gossip} in a
+     * {@code core.yaml}. The file takes precedence over {@link #pace}.
      *
-     * @throws IllegalArgumentException if the file cannot be used, with all its faults
+     * @throws IllegalArgumentException if the file cannot be used; the message lists all errors
      */
     public ClusterBuilder settings(Path file) {
         try {
@@ -95,28 +106,28 @@ public final class ClusterBuilder {
     }
 
     /**
-     * Takes for members only those that fit. Whoever does not sees this member come and go.
+     * Admits only the members that a predicate accepts. A refused member sees this member join and leave.
      *
-     * @param fits runs on the member's own thread and must not wait
+     * @param fits runs on the member's event loop and must not block
      */
     public ClusterBuilder admitting(Predicate<ClusterMember> fits) {
         admitted = fits;
         return this;
     }
 
-    /** Where to listen, if not at the address at which others reach this member: {@code 0.0.0.0:7946} in a container. */
+    /** Listens at another address than the advertised one, such as {@code 0.0.0.0:7946} in a container. */
     public ClusterBuilder listeningAt(String hostAndPort) {
         listenAddress = hostAndPort;
         return this;
     }
 
-    /** The folder for the member's state across restarts; by default in the folder of its identity. */
+    /** Sets the directory for data that survives a restart. The default is inside the identity's directory. */
     public ClusterBuilder storage(Path folder) {
         storage = folder;
         return this;
     }
 
-    /** Where it reports its numbers, a {@code PrometheusMeters} for example. */
+    /** Sets the receiver of the member's metrics, such as a {@code MicrometerMeters}. */
     public ClusterBuilder meters(Meters target) {
         meters = target;
         return this;
@@ -131,8 +142,8 @@ public final class ClusterBuilder {
     /**
      * Starts the member.
      *
-     * @return done when others can reach it, whether there are any or not
-     * @throws IllegalArgumentException if a certificate or the address cannot be used, saying why
+     * @return a future that completes when the member listens, even if it has found no other member yet
+     * @throws IllegalArgumentException if a certificate or the address cannot be used
      */
     public CompletableFuture<Cluster> start() {
         NodeOptions options = options();
@@ -157,7 +168,7 @@ public final class ClusterBuilder {
         return usual.withDiscovery(discovery);
     }
 
-    /** Takes the key of the member's certificate from elsewhere than its MSP directory, such as from an HSM. */
+    /** Takes the member's signing key from outside its MSP directory, such as from an HSM. */
     public ClusterBuilder keys(KeySource source) {
         keys = source;
         return this;

@@ -5,19 +5,30 @@ import dev.grapevine.data.WriteRules;
 import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.gossip.pull.PullConfig;
 import dev.grapevine.gossip.push.PushConfig;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 
 /**
- * The settings of links, membership and gossip.
+ * The settings of a member without channels.
  *
- * @param writers who may write shared data
+ * @param comm the connections between members
+ * @param discovery membership and failure detection
+ * @param push the settings of pushes
+ * @param pull the settings of pulls
+ * @param writers the write policies of replicated data
  */
+@PublicApi
 public record MemberSettings(
         CommConfig comm, DiscoveryConfig discovery, PushConfig push, PullConfig pull, WriteRules writers) {
+
+    @Internal
+    public MemberSettings {}
+
     /**
-     * Fabric's defaults.
+     * Returns the defaults.
      *
-     * @param endpoint where the members of our organisation reach us, {@code host:port}
-     * @param bootstrap where some of them are
+     * @param endpoint the {@code host:port} at which the member's own organisation reaches it
+     * @param bootstrap the addresses of members to dial at startup
      */
     public static MemberSettings of(String endpoint, String... bootstrap) {
         return new MemberSettings(
@@ -28,10 +39,12 @@ public record MemberSettings(
                 WriteRules.NONE);
     }
 
+    /** Returns a copy with other settings for membership. */
     public MemberSettings withDiscovery(DiscoveryConfig changed) {
         return new MemberSettings(comm, changed, push, pull, writers);
     }
 
+    /** Returns a copy with other write policies. */
     public MemberSettings withWriters(WriteRules changed) {
         return new MemberSettings(comm, discovery, push, pull, changed);
     }

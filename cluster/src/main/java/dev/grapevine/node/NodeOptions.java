@@ -11,11 +11,18 @@ import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.node.config.KeyChanges;
 import dev.grapevine.node.config.NodeConfiguration;
+import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.TlsConfiguration;
 import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.IdentityKeys;
+import dev.grapevine.proto.settings.PeerKeys;
+import dev.grapevine.proto.settings.TlsKeys;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,21 +30,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's identity, and its place.
+ * The identity, TLS credentials, listen address and data directory of a {@link GossipMember}.
  *
- * @param msp the MSP of its organisation
- * @param identity who it is
- * @param tls how its connections are secured; empty for a network that nobody else can reach
- * @param listenAddress {@code host:port} to bind; port 0 takes a free one
- * @param storage the folder of what it remembers over a restart
+ * @param listenAddress the {@code host:port} to bind; port 0 takes a free port
+ * @param storage the directory for data that survives a restart
  */
+@PublicApi
 public record NodeOptions(
-        Msp msp,
-        X509SigningIdentity identity,
-        SignatureProvider provider,
-        Optional<Tls> tls,
+        @Internal Msp msp,
+        @Internal X509SigningIdentity identity,
+        @Internal SignatureProvider provider,
+        @Internal Optional<Tls> tls,
         String listenAddress,
         Path storage) {
+
+    @Internal
+    public NodeOptions {}
 
     /**
      * How connections are secured.
@@ -48,6 +56,7 @@ public record NodeOptions(
      * @param clientRoots PEM certificates of further authorities of those who dial it
      * @param anywhere whether the certificates of those it dials may name any host
      */
+    @Internal
     public record Tls(
             TlsCredentials server,
             TlsCredentials client,
@@ -77,6 +86,7 @@ public record NodeOptions(
      * @throws IllegalArgumentException if its identity is not a peer's, or that or a TLS file cannot be used, saying why
      * @throws UncheckedIOException if a file cannot be read
      */
+    @Internal
     public static NodeOptions of(NodeConfiguration configuration) {
         NodeOptions node = of(
                 configuration.mspConfigPath(),
@@ -85,8 +95,12 @@ public record NodeOptions(
                 configuration.tls().map(NodeOptions::load),
                 configuration.listenAddress(),
                 configuration.fileSystemPath());
+        return requirePeer(node, configuration.mspConfigPath());
+    }
+
+    private static NodeOptions requirePeer(NodeOptions node, Path mspDirectory) {
         if (node.identity().identity().isKnownAsNoPeer()) {
-            throw new IllegalArgumentException("peer.mspConfigPath is " + configuration.mspConfigPath()
+            throw new IllegalArgumentException("peer.mspConfigPath is " + mspDirectory
                     + ", whose certificate is not a peer's; set it to the peer's own MSP directory. If this"
                     + " shell is set up for an administrator's commands, use another shell, or unset"
                     + " CORE_PEER_MSPCONFIGPATH, CORE_PEER_LOCALMSPID and its other CORE_ variables first");
@@ -95,20 +109,21 @@ public record NodeOptions(
     }
 
     /**
-     * A node for a program that embeds it.
+     * Loads a member's identity. TLS is off until {@link #withTls(Path)} is called.
      *
-     * @param mspDirectory its MSP directory, with signcerts and keystore
-     * @param endpoint {@code host:port} at which its own organisation reaches it, and where it listens
-     * @throws IllegalArgumentException if the MSP directory cannot be used, or the endpoint has port 0, saying why
+     * @param mspDirectory the MSP directory, with {@code signcerts} and {@code keystore}
+     * @param endpoint the {@code host:port} at which the member listens and at which its organisation reaches it
+     * @throws IllegalArgumentException if the MSP directory cannot be used, or the endpoint has port 0
      */
     public static NodeOptions embedded(Path mspDirectory, MspId mspId, String endpoint, Path storage) {
         return embedded(mspDirectory, mspId, endpoint, storage, KeySource.MSP_DIRECTORY);
     }
 
     /**
-     * The same with a key that is elsewhere, such as in the HSM that {@link Pkcs11Settings} describe.
+     * Loads an identity whose signing key is outside the MSP directory, such as in the HSM that {@link Pkcs11Settings}
+     * describe.
      *
-     * @throws IllegalArgumentException also if the key cannot sign, saying why
+     * @throws IllegalArgumentException if the MSP directory or the key cannot be used, or the endpoint has port 0
      */
     public static NodeOptions embedded(Path mspDirectory, MspId mspId, String endpoint, Path storage, KeySource keys) {
         if (endpoint.endsWith(":0")) {
@@ -131,15 +146,16 @@ public record NodeOptions(
         });
     }
 
-    /** The same with TLS from a Fabric TLS folder: {@code server.crt}, {@code server.key} and {@code ca.crt}. */
+    /** Enables mutual TLS with {@code server.crt}, {@code server.key} and {@code ca.crt} from a directory. */
     public NodeOptions withTls(Path tlsDirectory) {
         return withTls(tlsDirectory, false);
     }
 
     /**
-     * The same.
+     * Enables mutual TLS as {@link #withTls(Path)} does.
      *
-     * @param anywhere whether the certificates of those it dials may name any host: for networks whose authority vouches for nobody else
+     * @param anywhere whether the certificates of dialled members may name any host, which is safe only if the CA
+     *     issues certificates to members alone
      */
     public NodeOptions withTls(Path tlsDirectory, boolean anywhere) {
         TlsCredentials own =
@@ -149,12 +165,37 @@ public record NodeOptions(
         return new NodeOptions(msp, identity, provider, Optional.of(secured), listenAddress, storage);
     }
 
-    /** The same, listening at another address than the one at which others reach it. */
+    /** Returns a copy that listens at another address than the advertised one. */
     public NodeOptions listeningAt(String address) {
         return new NodeOptions(msp, identity, provider, tls, address, storage);
     }
 
-    /** The certificates that this node shows to others. */
+    /**
+     * Applies changed keys, and loads the files that they name.
+     *
+     * @throws IllegalArgumentException if the reading has an error, or a file cannot be used
+     */
+    @Internal
+    public NodeOptions with(Settings changes, KeySource keys) {
+        String address =
+                changes.changes(PeerKeys.LISTEN_ADDRESS) ? NodeConfiguration.listenAddress(changes) : listenAddress;
+        Path data = changes.getOrKeep(PeerKeys.FILE_SYSTEM_PATH, storage);
+        Optional<Tls> secured = tls;
+        if (changes.changes(TlsKeys.SECTION)) {
+            Optional<TlsConfiguration> files = TlsConfiguration.ofPeer(changes);
+            KeyChanges.requireValid(changes);
+            secured = files.map(NodeOptions::load);
+        }
+        if (!changes.changes(IdentityKeys.SECTION)) {
+            return new NodeOptions(msp, identity, provider, secured, address, data);
+        }
+        Path mspDirectory = NodeConfiguration.mspDirectory(changes);
+        MspId mspId = NodeConfiguration.mspId(changes);
+        KeyChanges.requireValid(changes);
+        return requirePeer(of(mspDirectory, mspId, keys, secured, address, data), mspDirectory);
+    }
+
+    /** Returns the certificates that this node presents. */
     public List<OwnCertificate> certificates() {
         List<OwnCertificate> all = new ArrayList<>();
         all.add(new OwnCertificate("enrollment", identity.identity().notAfter()));

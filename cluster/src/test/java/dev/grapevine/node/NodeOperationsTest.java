@@ -12,7 +12,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +33,7 @@ class NodeOperationsTest {
     @Test
     void anEmbeddedNodeHasTheWholeEndpointAndPagesOfItsProgram(@TempDir Path folder) throws Exception {
         PrometheusMeters meters = new PrometheusMeters();
-        OperationsSettings settings = new OperationsSettings(Optional.of("127.0.0.1:0"), Optional.empty(), true);
+        OperationsSettings settings = OperationsSettings.at("127.0.0.1:0");
         try (TestMembers members = new TestMembers(folder)) {
             GossipMember node = members.start(TestMembers.freeAddress(), meters);
             try (OperationsEndpoint endpoint =

@@ -1,38 +1,30 @@
 package dev.grapevine.comm;
 
-import dev.grapevine.proto.Check;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 
 /**
- * Settings of this module, with Fabric's keys and defaults.
+ * The settings of gossip connections between peers.
  *
- * @param dialTimeout to connect to a peer ({@code peer.gossip.dialTimeout}, 3 s)
- * @param connTimeout for the answer to a ping and for the peer's handshake message ({@code peer.gossip.connTimeout}, 2 s)
- * @param recvBuffSize messages of one link that may be in work at once before no more are read from it ({@code
- *     peer.gossip.recvBuffSize}, 20)
- * @param sendBuffSize messages that wait in each lane of a link; a full lane drops ({@code peer.gossip.sendBuffSize}; 200
- *     as in Fabric's sample file, whose code falls back to 20)
- * @param extensions whether we announce that we speak Grapevine's extensions; without, we are a plain Fabric peer
- * @param transport settings of connections
- * @param compressBlocks whether blocks are sent compressed to peers that accept that ({@code peer.gossip.compressBlocks}, true)
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ *
+ * @param transport the settings of the underlying gRPC connections
  */
-public record CommConfig(
-        Duration dialTimeout,
-        Duration connTimeout,
-        int recvBuffSize,
-        int sendBuffSize,
-        boolean extensions,
-        TransportConfig transport,
-        boolean compressBlocks) {
-    /** @throws IllegalArgumentException naming the key that is wrong */
+@PublicApi
+public record CommConfig(@Internal SettingValues values, TransportConfig transport) {
+
+    /** Checks the values, and throws an {@link IllegalArgumentException} that names an invalid key. */
+    @Internal
     public CommConfig {
-        Check.positive("peer.gossip.dialTimeout", dialTimeout);
-        Check.positive("peer.gossip.connTimeout", connTimeout);
-        Check.positive("peer.gossip.recvBuffSize", recvBuffSize);
-        Check.positive("peer.gossip.sendBuffSize", sendBuffSize);
+        values = values.checked(ConnectionKeys.SECTION, ExtensionKeys.SECTION);
     }
 
-    /** Settings with which blocks are compressed. */
+    /** Sets the keys that earlier releases had. All other keys have their defaults. */
+    @Internal
     public CommConfig(
             Duration dialTimeout,
             Duration connTimeout,
@@ -40,25 +32,63 @@ public record CommConfig(
             int sendBuffSize,
             boolean extensions,
             TransportConfig transport) {
-        this(dialTimeout, connTimeout, recvBuffSize, sendBuffSize, extensions, transport, true);
+        this(
+                SettingValues.DEFAULTS
+                        .with(ConnectionKeys.DIAL_TIMEOUT, dialTimeout)
+                        .with(ConnectionKeys.CONN_TIMEOUT, connTimeout)
+                        .with(ConnectionKeys.RECV_BUFF_SIZE, recvBuffSize)
+                        .with(ConnectionKeys.SEND_BUFF_SIZE, sendBuffSize)
+                        .with(ExtensionKeys.EXTENSIONS, extensions),
+                transport);
     }
 
-    /** Fabric's defaults. */
+    /** Returns the settings in which every key has its default. */
     public static CommConfig defaults() {
-        return new CommConfig(Duration.ofSeconds(3), Duration.ofSeconds(2), 20, 200, true, TransportConfig.defaults());
+        return new CommConfig(SettingValues.DEFAULTS, TransportConfig.defaults());
     }
 
+    /** Returns {@code peer.gossip.dialTimeout}. */
+    public Duration dialTimeout() {
+        return values.get(ConnectionKeys.DIAL_TIMEOUT);
+    }
+
+    /** Returns {@code peer.gossip.connTimeout}. */
+    public Duration connTimeout() {
+        return values.get(ConnectionKeys.CONN_TIMEOUT);
+    }
+
+    /** Returns {@code peer.gossip.recvBuffSize}. */
+    public int recvBuffSize() {
+        return values.get(ConnectionKeys.RECV_BUFF_SIZE);
+    }
+
+    /** Returns {@code peer.gossip.sendBuffSize}. */
+    public int sendBuffSize() {
+        return values.get(ConnectionKeys.SEND_BUFF_SIZE);
+    }
+
+    /** Returns {@code peer.gossip.extensions}. */
+    public boolean extensions() {
+        return values.get(ExtensionKeys.EXTENSIONS);
+    }
+
+    /** Returns {@code peer.gossip.compressBlocks}. */
+    public boolean compressBlocks() {
+        return values.get(ExtensionKeys.COMPRESS_BLOCKS);
+    }
+
+    /** Returns a copy whose handshake announces Grapevine's extensions, or does not. */
     public CommConfig withExtensions(boolean announced) {
-        return new CommConfig(
-                dialTimeout, connTimeout, recvBuffSize, sendBuffSize, announced, transport, compressBlocks);
+        return new CommConfig(values.with(ExtensionKeys.EXTENSIONS, announced), transport);
     }
 
+    /** Returns a copy that sends blocks compressed or uncompressed. */
     public CommConfig withCompressBlocks(boolean compress) {
-        return new CommConfig(dialTimeout, connTimeout, recvBuffSize, sendBuffSize, extensions, transport, compress);
+        return new CommConfig(values.with(ExtensionKeys.COMPRESS_BLOCKS, compress), transport);
     }
 
     /** How close two dials must be to count as simultaneous: as long as one of them can take. */
     Duration simultaneous() {
-        return dialTimeout.plus(connTimeout);
+        return dialTimeout().plus(connTimeout());
     }
 }

@@ -1,49 +1,51 @@
 package dev.grapevine.comm;
 
-import dev.grapevine.proto.Check;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 
 /**
- * Settings of connections, with Fabric's keys and defaults.
+ * The message sizes, keepalives and timeouts of gRPC connections.
  *
- * @param maxMessageBytes of one frame in either direction ({@code peer.maxRecvMsgSize}, {@code peer.maxSendMsgSize}; 100 MiB)
- * @param clientKeepAlive idle time after which we ping a peer that we dialled ({@code peer.keepalive.client.interval},
- *     60 s; a peer disconnects clients that ping more often than its {@code minInterval})
- * @param clientKeepAliveTimeout for the answer ({@code peer.keepalive.client.timeout}, 20 s)
- * @param serverKeepAlive the same towards peers that dialled us ({@code peer.keepalive.interval}, 7200 s)
- * @param serverKeepAliveTimeout for the answer ({@code peer.keepalive.timeout}, 20 s)
- * @param permittedKeepAlive the fastest keepalive we tolerate ({@code peer.keepalive.minInterval}, 60 s)
- * @param connectionTimeout for an inbound connection to finish its TLS handshake ({@code peer.connectiontimeout}, 5 s)
- * @param incompleteRequestBytes the total size of requests that are still arriving, whose senders are not known yet
- *     ({@code peer.limits.incompleteRequestBytes}, 32 MiB); it also limits the size of one request, unless that installs a chaincode package
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
  */
-public record TransportConfig(
-        int maxMessageBytes,
-        Duration clientKeepAlive,
-        Duration clientKeepAliveTimeout,
-        Duration serverKeepAlive,
-        Duration serverKeepAliveTimeout,
-        Duration permittedKeepAlive,
-        Duration connectionTimeout,
-        int incompleteRequestBytes) {
-    public static final int DEFAULT_INCOMPLETE_REQUEST_BYTES = 32 << 20;
+@PublicApi
+public record TransportConfig(@Internal SettingValues values) {
+    /** The default of {@link #incompleteRequestBytes}. */
+    public static final int DEFAULT_INCOMPLETE_REQUEST_BYTES = ConnectionKeys.INCOMPLETE_REQUEST_BYTES.defaultValue();
 
-    private static final int MIN_INCOMPLETE_REQUEST_BYTES = 4 << 20;
-    private static final int SMALLEST_MESSAGE = 65_535;
-
-    /** @throws IllegalArgumentException naming the key that is wrong */
+    /** Checks the values, and throws an {@link IllegalArgumentException} that names an invalid key. */
+    @Internal
     public TransportConfig {
-        Check.atLeast("peer.maxRecvMsgSize", maxMessageBytes, SMALLEST_MESSAGE);
-        Check.positive("peer.keepalive.client.interval", clientKeepAlive);
-        Check.positive("peer.keepalive.client.timeout", clientKeepAliveTimeout);
-        Check.positive("peer.keepalive.interval", serverKeepAlive);
-        Check.positive("peer.keepalive.timeout", serverKeepAliveTimeout);
-        Check.positive("peer.keepalive.minInterval", permittedKeepAlive);
-        Check.positive("peer.connectiontimeout", connectionTimeout);
-        Check.atLeast("peer.limits.incompleteRequestBytes", incompleteRequestBytes, MIN_INCOMPLETE_REQUEST_BYTES);
+        values = values.checked(ConnectionKeys.SECTION);
+    }
+
+    /** Sets the keys that earlier releases had. All other keys have their defaults. */
+    @Internal
+    public TransportConfig(
+            int maxMessageBytes,
+            Duration clientKeepAlive,
+            Duration clientKeepAliveTimeout,
+            Duration serverKeepAlive,
+            Duration serverKeepAliveTimeout,
+            Duration permittedKeepAlive,
+            Duration connectionTimeout,
+            int incompleteRequestBytes) {
+        this(SettingValues.DEFAULTS
+                .with(ConnectionKeys.MAX_RECV_MSG_SIZE, maxMessageBytes)
+                .with(ConnectionKeys.KEEPALIVE_CLIENT_INTERVAL, clientKeepAlive)
+                .with(ConnectionKeys.KEEPALIVE_CLIENT_TIMEOUT, clientKeepAliveTimeout)
+                .with(ConnectionKeys.KEEPALIVE_INTERVAL, serverKeepAlive)
+                .with(ConnectionKeys.KEEPALIVE_TIMEOUT, serverKeepAliveTimeout)
+                .with(ConnectionKeys.KEEPALIVE_MIN_INTERVAL, permittedKeepAlive)
+                .with(ConnectionKeys.CONNECTION_TIMEOUT, connectionTimeout)
+                .with(ConnectionKeys.INCOMPLETE_REQUEST_BYTES, incompleteRequestBytes));
     }
 
     /** Uses the default limit for incomplete requests. */
+    @Internal
     public TransportConfig(
             int maxMessageBytes,
             Duration clientKeepAlive,
@@ -63,15 +65,48 @@ public record TransportConfig(
                 DEFAULT_INCOMPLETE_REQUEST_BYTES);
     }
 
-    /** Fabric's defaults. */
+    /** Returns the settings in which every key has its default. */
     public static TransportConfig defaults() {
-        return new TransportConfig(
-                100 * 1024 * 1024,
-                Duration.ofSeconds(60),
-                Duration.ofSeconds(20),
-                Duration.ofSeconds(7200),
-                Duration.ofSeconds(20),
-                Duration.ofSeconds(60),
-                Duration.ofSeconds(5));
+        return new TransportConfig(SettingValues.DEFAULTS);
+    }
+
+    /** Returns {@code peer.maxRecvMsgSize}. */
+    public int maxMessageBytes() {
+        return values.get(ConnectionKeys.MAX_RECV_MSG_SIZE);
+    }
+
+    /** Returns {@code peer.keepalive.client.interval}. */
+    public Duration clientKeepAlive() {
+        return values.get(ConnectionKeys.KEEPALIVE_CLIENT_INTERVAL);
+    }
+
+    /** Returns {@code peer.keepalive.client.timeout}. */
+    public Duration clientKeepAliveTimeout() {
+        return values.get(ConnectionKeys.KEEPALIVE_CLIENT_TIMEOUT);
+    }
+
+    /** Returns {@code peer.keepalive.interval}. */
+    public Duration serverKeepAlive() {
+        return values.get(ConnectionKeys.KEEPALIVE_INTERVAL);
+    }
+
+    /** Returns {@code peer.keepalive.timeout}. */
+    public Duration serverKeepAliveTimeout() {
+        return values.get(ConnectionKeys.KEEPALIVE_TIMEOUT);
+    }
+
+    /** Returns {@code peer.keepalive.minInterval}. */
+    public Duration permittedKeepAlive() {
+        return values.get(ConnectionKeys.KEEPALIVE_MIN_INTERVAL);
+    }
+
+    /** Returns {@code peer.connectiontimeout}. */
+    public Duration connectionTimeout() {
+        return values.get(ConnectionKeys.CONNECTION_TIMEOUT);
+    }
+
+    /** Returns {@code peer.limits.incompleteRequestBytes}. */
+    public int incompleteRequestBytes() {
+        return values.get(ConnectionKeys.INCOMPLETE_REQUEST_BYTES);
     }
 }

@@ -1,70 +1,44 @@
 package dev.grapevine.discovery;
 
-import dev.grapevine.discovery.liveness.LivenessConfig;
 import dev.grapevine.proto.Capability;
-import dev.grapevine.proto.Check;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of membership; defaults are Fabric's.
+ * The settings of membership: the addresses that a peer advertises, its bootstrap peers, and failure detection. A
+ * shorter {@link #aliveTimeInterval} detects failures sooner, but each alive message costs every peer a signature
+ * check.
  *
- * @param endpoint where peers of our own organisation reach us, {@code host:port} ({@code peer.gossip.endpoint}, or
- *     {@code peer.address})
- * @param externalEndpoint where everybody reaches us; empty keeps us unknown to other organisations
- *     ({@code peer.gossip.externalEndpoint})
- * @param bootstrap peers of our own organisation to connect to at start ({@code peer.gossip.bootstrap})
- * @param aliveTimeInterval between two heartbeats; shorter finds the dead sooner and costs every peer a signature check per
- *     heartbeat ({@code peer.gossip.aliveTimeInterval})
- * @param aliveExpirationTimeout without news after which a peer is dead; five heartbeats forgive four lost ones
- *     ({@code peer.gossip.aliveExpirationTimeout})
- * @param reconnectInterval between two attempts to reach the dead, and the longest pause between two attempts to connect
- *     ({@code peer.gossip.reconnectInterval})
- * @param maxConnectionAttempts failed ones to reach a bootstrap or anchor peer that the log tells of, and requests to one that is reached
- *     but does not answer, before it is given up ({@code peer.gossip.maxConnectionAttempts})
- * @param msgExpirationFactor times the expiration timeout until the dead are forgotten
- *     ({@code peer.gossip.msgExpirationFactor})
- * @param publishCertPeriod since we know somebody else to be alive, in which alive messages carry our certificate
- *     ({@code peer.gossip.publishCertPeriod})
- * @param pullInterval between two membership requests ({@code peer.gossip.pullInterval})
- * @param pullPeerNum how many random peers each of them goes to ({@code peer.gossip.pullPeerNum})
- * @param detection how failures of peers that speak the extensions are noticed; others fall silent for
- *     {@code aliveExpirationTimeout}
- * @param revision of Grapevine's extensions that we announce: 0 makes us a plain Fabric peer, less than {@link Capability#SHARED_DATA} one
- *     that takes no part in shared data
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ *
+ * @param revision the announced revision of Grapevine's extensions; with 0 the peer gossips like a Go peer
+ * @param detection the failure detector for Grapevine peers; Go peers expire after {@link #aliveExpirationTimeout}
  */
-public record DiscoveryConfig(
-        String endpoint,
-        String externalEndpoint,
-        List<String> bootstrap,
-        Duration aliveTimeInterval,
-        Duration aliveExpirationTimeout,
-        Duration reconnectInterval,
-        int maxConnectionAttempts,
-        int msgExpirationFactor,
-        Duration publishCertPeriod,
-        Duration pullInterval,
-        int pullPeerNum,
-        int revision,
-        FailureDetection detection) {
+@PublicApi
+public record DiscoveryConfig(@Internal SettingValues values, int revision, FailureDetection detection) {
     private static final int CHECKS_PER_TIMEOUT = 10;
 
-    /** @throws IllegalArgumentException if a value cannot work, naming its key */
+    /** Checks the values, and throws an {@link IllegalArgumentException} that names an invalid key. */
+    @Internal
     public DiscoveryConfig {
-        bootstrap = List.copyOf(bootstrap);
-        requireEndpoint("peer.gossip.endpoint", endpoint);
-        if (!externalEndpoint.isEmpty()) {
-            requireEndpoint("peer.gossip.externalEndpoint", externalEndpoint);
+        requireEndpoint(MembershipKeys.ENDPOINT, values.get(MembershipKeys.ENDPOINT));
+        String external = values.get(MembershipKeys.EXTERNAL_ENDPOINT);
+        if (!external.isEmpty()) {
+            requireEndpoint(MembershipKeys.EXTERNAL_ENDPOINT, external);
         }
-        bootstrap.forEach(each -> requireEndpoint("peer.gossip.bootstrap", each));
-        Check.positive("peer.gossip.aliveTimeInterval", aliveTimeInterval);
-        Check.positive("peer.gossip.reconnectInterval", reconnectInterval);
-        Check.positive("peer.gossip.pullInterval", pullInterval);
-        Check.positive("peer.gossip.maxConnectionAttempts", maxConnectionAttempts);
-        Check.positive("peer.gossip.msgExpirationFactor", msgExpirationFactor);
-        Check.positive("peer.gossip.pullPeerNum", pullPeerNum);
+        values.get(MembershipKeys.BOOTSTRAP).forEach(each -> requireEndpoint(MembershipKeys.BOOTSTRAP, each));
+        values = values.checked(MembershipKeys.SECTION, GossipKeys.SECTION);
+        Duration publishCertPeriod = values.get(MembershipKeys.PUBLISH_CERT_PERIOD);
+        Duration aliveTimeInterval = values.get(MembershipKeys.ALIVE_TIME_INTERVAL);
+        Duration aliveExpirationTimeout = values.get(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT);
         if (publishCertPeriod.isNegative()) {
             throw new IllegalArgumentException("peer.gossip.publishCertPeriod is " + GoDuration.text(publishCertPeriod)
                     + "; it must not be negative");
@@ -77,66 +51,133 @@ public record DiscoveryConfig(
         }
     }
 
-    /** Fabric's defaults for a peer that other organisations do not know. */
+    /** Sets the keys that earlier releases had. All other keys have their defaults. */
+    @Internal
+    public DiscoveryConfig(
+            String endpoint,
+            String externalEndpoint,
+            List<String> bootstrap,
+            Duration aliveTimeInterval,
+            Duration aliveExpirationTimeout,
+            Duration reconnectInterval,
+            int maxConnectionAttempts,
+            int msgExpirationFactor,
+            Duration publishCertPeriod,
+            Duration pullInterval,
+            int pullPeerNum,
+            int revision,
+            FailureDetection detection) {
+        this(
+                SettingValues.DEFAULTS
+                        .with(MembershipKeys.ENDPOINT, endpoint)
+                        .with(MembershipKeys.EXTERNAL_ENDPOINT, externalEndpoint)
+                        .with(MembershipKeys.BOOTSTRAP, List.copyOf(bootstrap))
+                        .with(MembershipKeys.ALIVE_TIME_INTERVAL, aliveTimeInterval)
+                        .with(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT, aliveExpirationTimeout)
+                        .with(MembershipKeys.RECONNECT_INTERVAL, reconnectInterval)
+                        .with(MembershipKeys.MAX_CONNECTION_ATTEMPTS, maxConnectionAttempts)
+                        .with(MembershipKeys.MSG_EXPIRATION_FACTOR, msgExpirationFactor)
+                        .with(MembershipKeys.PUBLISH_CERT_PERIOD, publishCertPeriod)
+                        .with(GossipKeys.PULL_INTERVAL, pullInterval)
+                        .with(GossipKeys.PULL_PEER_NUM, pullPeerNum),
+                revision,
+                detection);
+    }
+
+    /** Returns the defaults for a peer that its own organisation reaches at this {@code host:port}. */
     public static DiscoveryConfig defaults(String endpoint) {
         return new DiscoveryConfig(
-                endpoint,
-                "",
-                List.of(),
-                Duration.ofSeconds(5),
-                Duration.ofSeconds(25),
-                Duration.ofSeconds(25),
-                120,
-                20,
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(4),
-                3,
+                SettingValues.DEFAULTS.with(MembershipKeys.ENDPOINT, endpoint),
                 Capability.REVISION,
-                FailureDetection.swim(LivenessConfig.lan()));
+                FailureDetection.DEFAULT);
     }
 
+    /** Returns {@code peer.gossip.endpoint}. */
+    public String endpoint() {
+        return values.get(MembershipKeys.ENDPOINT);
+    }
+
+    /** Returns {@code peer.gossip.externalEndpoint}. */
+    public String externalEndpoint() {
+        return values.get(MembershipKeys.EXTERNAL_ENDPOINT);
+    }
+
+    /** Returns {@code peer.gossip.bootstrap}. */
+    public List<String> bootstrap() {
+        return values.get(MembershipKeys.BOOTSTRAP);
+    }
+
+    /** Returns {@code peer.gossip.aliveTimeInterval}. */
+    public Duration aliveTimeInterval() {
+        return values.get(MembershipKeys.ALIVE_TIME_INTERVAL);
+    }
+
+    /** Returns {@code peer.gossip.aliveExpirationTimeout}. */
+    public Duration aliveExpirationTimeout() {
+        return values.get(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT);
+    }
+
+    /** Returns {@code peer.gossip.reconnectInterval}. */
+    public Duration reconnectInterval() {
+        return values.get(MembershipKeys.RECONNECT_INTERVAL);
+    }
+
+    /** Returns {@code peer.gossip.maxConnectionAttempts}. */
+    public int maxConnectionAttempts() {
+        return values.get(MembershipKeys.MAX_CONNECTION_ATTEMPTS);
+    }
+
+    /** Returns {@code peer.gossip.msgExpirationFactor}. */
+    public int msgExpirationFactor() {
+        return values.get(MembershipKeys.MSG_EXPIRATION_FACTOR);
+    }
+
+    /** Returns {@code peer.gossip.publishCertPeriod}. */
+    public Duration publishCertPeriod() {
+        return values.get(MembershipKeys.PUBLISH_CERT_PERIOD);
+    }
+
+    /** Returns {@code peer.gossip.pullInterval}. */
+    public Duration pullInterval() {
+        return values.get(GossipKeys.PULL_INTERVAL);
+    }
+
+    /** Returns {@code peer.gossip.pullPeerNum}. */
+    public int pullPeerNum() {
+        return values.get(GossipKeys.PULL_PEER_NUM);
+    }
+
+    /**
+     * Returns a copy that advertises this {@code host:port} to other organisations. An empty text hides the peer from
+     * them.
+     */
     public DiscoveryConfig withExternalEndpoint(String endpointForAll) {
-        return with(endpointForAll, bootstrap, revision, detection);
+        return new DiscoveryConfig(values.with(MembershipKeys.EXTERNAL_ENDPOINT, endpointForAll), revision, detection);
     }
 
+    /** Returns a copy that dials these peers of its organisation at startup, each given as {@code host:port}. */
     public DiscoveryConfig withBootstrap(String... endpoints) {
-        return with(externalEndpoint, List.of(endpoints), revision, detection);
+        return new DiscoveryConfig(values.with(MembershipKeys.BOOTSTRAP, List.of(endpoints)), revision, detection);
     }
 
+    /** Returns a copy that announces all of Grapevine's extensions, or none. */
     public DiscoveryConfig withExtensions(boolean announced) {
         return withRevision(announced ? Capability.REVISION : 0);
     }
 
+    /** Returns a copy that announces this revision of the extensions. */
     public DiscoveryConfig withRevision(int announced) {
-        return with(externalEndpoint, bootstrap, announced, detection);
+        return new DiscoveryConfig(values, announced, detection);
     }
 
+    /** Returns a copy with another failure detector. */
     public DiscoveryConfig withDetection(FailureDetection chosen) {
-        return with(externalEndpoint, bootstrap, revision, chosen);
+        return new DiscoveryConfig(values, revision, chosen);
     }
 
-    /** Whether we announce that we speak Grapevine's extensions. */
+    /** Returns whether the peer announces Grapevine's extensions. */
     public boolean extensions() {
         return revision > 0;
-    }
-
-    /** The same but for these. */
-    private DiscoveryConfig with(
-            String endpointForAll, List<String> endpoints, int announced, FailureDetection chosen) {
-        return new DiscoveryConfig(
-                endpoint,
-                endpointForAll,
-                endpoints,
-                aliveTimeInterval,
-                aliveExpirationTimeout,
-                reconnectInterval,
-                maxConnectionAttempts,
-                msgExpirationFactor,
-                publishCertPeriod,
-                pullInterval,
-                pullPeerNum,
-                announced,
-                chosen);
     }
 
     /** Whether failures of capable peers are noticed by probes, which need no heartbeats. */
@@ -144,17 +185,17 @@ public record DiscoveryConfig(
         return extensions() && detection.kind() == FailureDetection.Kind.SWIM;
     }
 
-    /** How often the living are looked through for the silent: a tenth of the expiration timeout, as in Fabric. */
+    /** Returns the interval of checks for silent peers, which is a tenth of the expiration timeout as in Fabric. */
     public Duration expirationCheckInterval() {
-        return aliveExpirationTimeout.dividedBy(CHECKS_PER_TIMEOUT);
+        return aliveExpirationTimeout().dividedBy(CHECKS_PER_TIMEOUT);
     }
 
-    /** How long a peer is remembered without news; twice that, its old messages are still refused. */
+    /** Returns how long a silent peer is remembered. Its old messages are refused for twice as long. */
     public Duration memory() {
-        return aliveExpirationTimeout.multipliedBy(msgExpirationFactor);
+        return aliveExpirationTimeout().multipliedBy(msgExpirationFactor());
     }
 
-    private static void requireEndpoint(String key, String value) {
+    private static void requireEndpoint(Key<?> key, String value) {
         Endpoint.fault(value).ifPresent(fault -> {
             throw new IllegalArgumentException(
                     key + " is '" + value + "': " + fault + "; it must be like peer0.org1.example.com:7051");

@@ -1,29 +1,34 @@
 package dev.grapevine.discovery;
 
 import dev.grapevine.discovery.liveness.LivenessConfig;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.ExtensionKeys;
 
 /**
- * How the failure of a peer that speaks the extensions is noticed. All peers of a network choose the same kind: one that
- * probes sends no heartbeats to those that probe, and who waits for heartbeats would take it for dead.
+ * Selects how the failure of a Grapevine peer is detected. All peers of a network need the same kind, because a peer
+ * that probes sends no heartbeats to other Grapevine peers.
  *
- * @param swim how probes and suspicions work ({@code peer.gossip.liveness.preset})
- * @param phiThreshold from which accrued suspicion a silent peer is dead ({@code peer.gossip.liveness.phiThreshold}); each
- *     unit more is ten times fewer mistakes and a later notice
+ * @param kind the detector
+ * @param swim the timing of {@link Kind#SWIM}
+ * @param phiThreshold the suspicion level at which {@link Kind#PHI} declares a peer dead; each further unit makes
+ *     mistakes ten times rarer and detection slower
  */
+@PublicApi
 public record FailureDetection(Kind kind, LivenessConfig swim, double phiThreshold) {
-    /** Known ways ({@code peer.gossip.liveness.detector}). */
+    /** The values of {@code peer.gossip.liveness.detector}. */
     public enum Kind {
-        /** Probes, straight and through others; suspicion that can be refuted. */
+        /** Peers are probed directly and through others, and a suspected peer can refute the suspicion. */
         SWIM,
-        /** Accrued suspicion from the rhythm of heartbeats. */
+        /** Suspicion accrues when heartbeats are later than usual. */
         PHI,
-        /** Fabric's: silence for the expiration timeout. */
+        /** A peer is dead after {@code aliveExpirationTimeout} without a heartbeat, as in Fabric. */
         TIMEOUT;
 
         /**
-         * By its name in the configuration.
+         * Returns the detector with this name.
          *
-         * @throws IllegalArgumentException if it is none of swim, phi and timeout
+         * @throws IllegalArgumentException unless the name is swim, phi or timeout
          */
         public static Kind named(String name) {
             return switch (name) {
@@ -37,16 +42,23 @@ public record FailureDetection(Kind kind, LivenessConfig swim, double phiThresho
         }
     }
 
-    private static final double PHI = 8;
+    private static final int PHI = ExtensionKeys.LIVENESS_PHI_THRESHOLD.defaultValue();
+
+    static final FailureDetection DEFAULT = new FailureDetection(
+            Kind.named(ExtensionKeys.LIVENESS_DETECTOR.defaultValue()),
+            LivenessConfig.preset(ExtensionKeys.LIVENESS_PRESET.defaultValue()),
+            PHI);
 
     /** @throws IllegalArgumentException naming the key that is wrong */
+    @Internal
     public FailureDetection {
         if (!(phiThreshold > 0)) {
             throw new IllegalArgumentException("peer.gossip.liveness.phiThreshold is " + phiThreshold
-                    + "; it must be greater than 0, and the default is 8");
+                    + "; it must be greater than 0, and the default is " + PHI);
         }
     }
 
+    /** Selects SWIM with the given timing. */
     public static FailureDetection swim(LivenessConfig config) {
         return new FailureDetection(Kind.SWIM, config, PHI);
     }

@@ -1,75 +1,110 @@
 package dev.grapevine.election;
 
 import dev.grapevine.proto.Check;
+import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 
 /**
- * How the leader of an organisation in a channel is found. Keys are below {@code peer.gossip}.
+ * The settings that decide which peer of an organisation pulls a channel's blocks from the ordering service. By default
+ * a peer neither leads nor takes part in elections. A shorter {@link #leaderAliveThreshold} replaces a failed leader
+ * sooner, but mistakes a slow leader for a failed one more often. {@link #leaderElectionDuration} must exceed the time
+ * that a message takes to reach the whole organisation.
  *
- * @param useLeaderElection {@code useLeaderElection}: peers elect their leader and replace it when it falls silent
- * @param orgLeader {@code orgLeader}: this peer always leads; excludes the former. With both off it never does
- * @param startupGracePeriod {@code election.startupGracePeriod}: longest wait for the view to settle before the first election
- * @param membershipSampleInterval {@code election.membershipSampleInterval}: two samples of the view this far apart that have
- *     the same size mean that it has settled
- * @param leaderAliveThreshold {@code election.leaderAliveThreshold}: silence after which a leader counts as gone. A leader
- *     declares itself twice in this time, and who yields stands back for six times as long. Shorter finds a lost leader
- *     sooner and mistakes a slow one for lost more often
- * @param leaderElectionDuration {@code election.leaderElectionDuration}: how long proposals are collected; must exceed the
- *     time a message takes through the organisation
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
  */
-public record ElectionConfig(
-        boolean useLeaderElection,
-        boolean orgLeader,
-        Duration startupGracePeriod,
-        Duration membershipSampleInterval,
-        Duration leaderAliveThreshold,
-        Duration leaderElectionDuration) {
-    private static final String KEY = "peer.gossip.election.";
+@PublicApi
+public record ElectionConfig(@Internal SettingValues values) {
     private static final Duration SHORTEST_THRESHOLD = Duration.ofMillis(2);
-
     private static final int PROMPTER = 10;
 
-    /** @throws IllegalArgumentException naming the keys and values that do not go together, and what would be right */
+    /** Checks the values, and throws an {@link IllegalArgumentException} that names an invalid key. */
+    @Internal
     public ElectionConfig {
-        if (useLeaderElection && orgLeader) {
+        if (values.get(ElectionKeys.USE_LEADER_ELECTION) && values.get(ElectionKeys.ORG_LEADER)) {
             throw new IllegalArgumentException("peer.gossip.useLeaderElection and peer.gossip.orgLeader are both true: "
                     + "set orgLeader to false to elect a leader, or useLeaderElection to false to make this peer one");
         }
-        Check.positive(KEY + "startupGracePeriod", startupGracePeriod);
-        Check.positive(KEY + "membershipSampleInterval", membershipSampleInterval);
-        Check.positive(KEY + "leaderElectionDuration", leaderElectionDuration);
-        if (leaderAliveThreshold.compareTo(SHORTEST_THRESHOLD) < 0) {
-            throw Check.wrong(KEY + "leaderAliveThreshold", leaderAliveThreshold, "at least 2ms; 10s is the default");
+        Key<Duration> threshold = ElectionKeys.LEADER_ALIVE_THRESHOLD;
+        if (values.get(threshold).compareTo(SHORTEST_THRESHOLD) < 0) {
+            throw Check.wrong(
+                    threshold.name(),
+                    values.get(threshold),
+                    "at least 2ms; " + GoDuration.text(threshold.defaultValue()) + " is the default");
         }
+        values = values.checked(ElectionKeys.SECTION);
     }
 
-    /** Fabric's defaults where a file says nothing: neither elect nor lead, and 15 s, 1 s, 10 s and 5 s. */
+    /** Sets the keys that earlier releases had. All other keys have their defaults. */
+    @Internal
+    public ElectionConfig(
+            boolean useLeaderElection,
+            boolean orgLeader,
+            Duration startupGracePeriod,
+            Duration membershipSampleInterval,
+            Duration leaderAliveThreshold,
+            Duration leaderElectionDuration) {
+        this(SettingValues.DEFAULTS
+                .with(ElectionKeys.USE_LEADER_ELECTION, useLeaderElection)
+                .with(ElectionKeys.ORG_LEADER, orgLeader)
+                .with(ElectionKeys.STARTUP_GRACE_PERIOD, startupGracePeriod)
+                .with(ElectionKeys.MEMBERSHIP_SAMPLE_INTERVAL, membershipSampleInterval)
+                .with(ElectionKeys.LEADER_ALIVE_THRESHOLD, leaderAliveThreshold)
+                .with(ElectionKeys.LEADER_ELECTION_DURATION, leaderElectionDuration));
+    }
+
+    /** Returns the settings in which every key has its default. */
     public static ElectionConfig defaults() {
-        return new ElectionConfig(
-                false,
-                false,
-                Duration.ofSeconds(15),
-                Duration.ofSeconds(1),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(5));
+        return new ElectionConfig(SettingValues.DEFAULTS);
     }
 
+    /** Returns {@code peer.gossip.useLeaderElection}. */
+    public boolean useLeaderElection() {
+        return values.get(ElectionKeys.USE_LEADER_ELECTION);
+    }
+
+    /** Returns {@code peer.gossip.orgLeader}. */
+    public boolean orgLeader() {
+        return values.get(ElectionKeys.ORG_LEADER);
+    }
+
+    /** Returns {@code peer.gossip.election.startupGracePeriod}. */
+    public Duration startupGracePeriod() {
+        return values.get(ElectionKeys.STARTUP_GRACE_PERIOD);
+    }
+
+    /** Returns {@code peer.gossip.election.membershipSampleInterval}. */
+    public Duration membershipSampleInterval() {
+        return values.get(ElectionKeys.MEMBERSHIP_SAMPLE_INTERVAL);
+    }
+
+    /** Returns {@code peer.gossip.election.leaderAliveThreshold}. */
+    public Duration leaderAliveThreshold() {
+        return values.get(ElectionKeys.LEADER_ALIVE_THRESHOLD);
+    }
+
+    /** Returns {@code peer.gossip.election.leaderElectionDuration}. */
+    public Duration leaderElectionDuration() {
+        return values.get(ElectionKeys.LEADER_ELECTION_DURATION);
+    }
+
+    /** Returns a copy with which the peer takes part in elections. */
     public ElectionConfig electing() {
         return withRole(true, false);
     }
 
+    /** Returns a copy with which the peer is a static leader. */
     public ElectionConfig leading() {
         return withRole(false, true);
     }
 
     private ElectionConfig withRole(boolean election, boolean leader) {
         return new ElectionConfig(
-                election,
-                leader,
-                startupGracePeriod,
-                membershipSampleInterval,
-                leaderAliveThreshold,
-                leaderElectionDuration);
+                values.with(ElectionKeys.USE_LEADER_ELECTION, election).with(ElectionKeys.ORG_LEADER, leader));
     }
 
     /**
@@ -77,15 +112,15 @@ public record ElectionConfig(
      * so it only has to exceed the time between the first and the last to learn it, and a message's way.
      */
     Duration promptElectionDuration() {
-        return leaderElectionDuration.dividedBy(PROMPTER);
+        return leaderElectionDuration().dividedBy(PROMPTER);
     }
 
     Duration declarationPeriod() {
-        return leaderAliveThreshold.dividedBy(2);
+        return leaderAliveThreshold().dividedBy(2);
     }
 
     /** How long who yielded stays out of elections unless another leader appears before. */
     Duration yieldPeriod() {
-        return leaderAliveThreshold.multipliedBy(6);
+        return leaderAliveThreshold().multipliedBy(6);
     }
 }

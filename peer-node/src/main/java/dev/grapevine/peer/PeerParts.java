@@ -31,6 +31,7 @@ import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.services.ChannelAccess;
 import dev.grapevine.services.admin.LedgerOperations;
 import io.grpc.ServerServiceDefinition;
@@ -158,7 +159,7 @@ final class PeerParts implements NodeParts {
                         settings.privateData().purgedKeyAuditLogging(),
                         settings.privateData().pullRetryThreshold()),
                 new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())),
-                services.trustsGoPeer());
+                services.get(LedgerKeys.TRUST_VALIDATION_CODES));
     }
 
     @Override

@@ -22,6 +22,8 @@ import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.ChannelAccess;
 import dev.grapevine.services.ServedChannel;
@@ -72,8 +74,11 @@ record PeerServices(
                 options.node().tls().isPresent(),
                 settings.launch(),
                 new Invocation.Limits(
-                        settings.queryResults(),
-                        new OwnCollection(self.mspId().name(), settings.requiredCopies(), settings.copies())),
+                        options.get(LedgerKeys.TOTAL_QUERY_LIMIT),
+                        new OwnCollection(
+                                self.mspId().name(),
+                                options.get(PrivateDataKeys.REQUIRED_PEER_COUNT),
+                                options.get(PrivateDataKeys.MAX_PEER_COUNT))),
                 new ChaincodeHost.Timeouts(settings.executeTimeout(), settings.startTimeout()),
                 new ChaincodeHost.Threads(
                         runtime.loop(), resources.services(), resources.control(), resources.network()),

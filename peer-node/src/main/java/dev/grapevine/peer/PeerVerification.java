@@ -6,7 +6,6 @@ import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.backup.PackageFiles;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.node.operations.FailedCheck;
-import dev.grapevine.peer.config.VerificationSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Meters;
@@ -15,6 +14,7 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.proto.admin.VerifyResult;
+import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class PeerVerification {
 
     private final ServedChannels channels;
     private final Path data;
-    private final VerificationSettings settings;
+    private final PeerOptions options;
     private final Meters meters;
     private final Supplier<Instant> clock;
     private final Executor control;
@@ -57,7 +57,7 @@ final class PeerVerification {
             ServedChannels channels, PeerOptions options, Meters meters, Supplier<Instant> clock, Executor control) {
         this.channels = channels;
         this.data = options.node().storage();
-        this.settings = options.services().verification();
+        this.options = options;
         this.meters = meters;
         this.clock = clock;
         this.control = control;
@@ -65,7 +65,9 @@ final class PeerVerification {
 
     /** Carries out a request on the calling thread. */
     VerifyResult run(VerifyRequest request, Progress progress) throws IOException {
-        long rate = request.hasMebibytesPerSecond() ? request.getMebibytesPerSecond() : settings.mebibytesPerSecond();
+        long rate = request.hasMebibytesPerSecond()
+                ? request.getMebibytesPerSecond()
+                : options.get(LedgerKeys.VERIFICATION_MEBIBYTES_PER_SECOND);
         Predicate<ChannelId> wanted =
                 channel -> !request.hasChannel() || channel.name().equals(request.getChannel());
         VerifyResult.Builder result = VerifyResult.newBuilder();
@@ -117,7 +119,7 @@ final class PeerVerification {
 
     /** Starts the checks that are due, unless checks are off or running. Does not block. */
     void verifyDue() {
-        if (settings.enabled() && !running.getAndSet(true)) {
+        if (options.get(LedgerKeys.VERIFICATION_ENABLED) && !running.getAndSet(true)) {
             control.execute(() -> {
                 try {
                     channels.all().forEach(channel -> verifyIfDue(channel.ledger()));
@@ -136,10 +138,12 @@ final class PeerVerification {
             boolean isSuspected = ledger.damage().isPresent() && !confirmed.contains(ledger.channel());
             // A time in the future comes from a clock that was wrong.
             if (isSuspected
-                    || last.filter(time ->
-                                    Duration.between(time, clock.get()).abs().compareTo(settings.interval()) < 0)
+                    || last.filter(time -> Duration.between(time, clock.get())
+                                            .abs()
+                                            .compareTo(options.get(LedgerKeys.VERIFICATION_INTERVAL))
+                                    < 0)
                             .isEmpty()) {
-                verify(ledger, settings.mebibytesPerSecond(), Progress.NONE);
+                verify(ledger, options.get(LedgerKeys.VERIFICATION_MEBIBYTES_PER_SECOND), Progress.NONE);
             }
         } catch (IOException | RuntimeException e) {
             if (!ledger.isClosed()) {

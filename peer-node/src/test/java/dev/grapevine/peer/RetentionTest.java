@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.channel.ChannelPeer;
-import dev.grapevine.peer.config.RetentionSettings;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,10 +19,8 @@ class RetentionTest {
             String first = TestNetwork.freeAddress();
             GossipPeer whole = network.start(network.options(0, first));
             PeerOptions usual = network.options(1, TestNetwork.freeAddress(), first);
-            PeerOptions options = new PeerOptions(
-                    usual.node(),
-                    usual.settings(),
-                    usual.services().withRetention(new RetentionSettings(2, Optional.of(folder.resolve("archive")))));
+            PeerOptions options = usual.with("ledger.retention.blocks", 2)
+                    .with("ledger.retention.archiveDir", folder.resolve("archive"));
             GossipPeer pruned = network.start(options);
             whole.join(network.genesis).join().value();
             pruned.join(network.genesis).join().value();

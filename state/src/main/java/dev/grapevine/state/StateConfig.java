@@ -1,37 +1,27 @@
 package dev.grapevine.state;
 
-import dev.grapevine.proto.Check;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 
 /**
- * Settings of state transfer, with Fabric's keys ({@code peer.gossip.state.*} unless noted) and defaults.
+ * The settings of state transfer, which fetches missing blocks from other peers.
  *
- * @param enabled {@code enabled}: whether the periodic anti-entropy round runs. Repair of gaps that are known stays on either
- *     way, otherwise a follower that misses one block never catches up
- * @param checkInterval {@code checkInterval}: pause between anti-entropy rounds
- * @param responseTimeout {@code responseTimeout}: how long a peer may take to answer a state request; longer suits slow links
- * @param batchSize {@code batchSize}: a request spans at most this many blocks plus one, ours and those we serve
- * @param maxRetries {@code maxRetries}: how many further peers are asked for the block we wait for before the first is asked again
- * @param blockBufferSize {@code blockBufferSize}: a gossiped block this far ahead of the chain is refused when there is little room; twice as many
- *     buffered blocks hold the orderer's stream back
- * @param channelSize {@code channelSize}: state requests waiting to be served; more are dropped. 0 serves none
- * @param nonBlockingCommitMode {@code peer.gossip.nonBlockingCommitMode}: drop an orderer's block instead of holding its
- *     stream back
- * @param ordererFallback {@code ordererFallback}, which Fabric lacks: a follower pulls from the ordering service while no peer serves its next
- *     block
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
  */
-public record StateConfig(
-        boolean enabled,
-        Duration checkInterval,
-        Duration responseTimeout,
-        int batchSize,
-        int maxRetries,
-        int blockBufferSize,
-        int channelSize,
-        boolean nonBlockingCommitMode,
-        boolean ordererFallback) {
+@PublicApi
+public record StateConfig(@Internal SettingValues values) {
 
-    /** Settings with {@code ordererFallback} on. */
+    /** Checks the values, and throws an {@link IllegalArgumentException} that names an invalid key. */
+    @Internal
+    public StateConfig {
+        values = values.checked(StateTransferKeys.SECTION);
+    }
+
+    /** Sets the keys that earlier releases had. All other keys have their defaults. */
+    @Internal
     public StateConfig(
             boolean enabled,
             Duration checkInterval,
@@ -41,44 +31,72 @@ public record StateConfig(
             int blockBufferSize,
             int channelSize,
             boolean nonBlockingCommitMode) {
-        this(
-                enabled,
-                checkInterval,
-                responseTimeout,
-                batchSize,
-                maxRetries,
-                blockBufferSize,
-                channelSize,
-                nonBlockingCommitMode,
-                true);
+        this(SettingValues.DEFAULTS
+                .with(StateTransferKeys.ENABLED, enabled)
+                .with(StateTransferKeys.CHECK_INTERVAL, checkInterval)
+                .with(StateTransferKeys.RESPONSE_TIMEOUT, responseTimeout)
+                .with(StateTransferKeys.BATCH_SIZE, batchSize)
+                .with(StateTransferKeys.MAX_RETRIES, maxRetries)
+                .with(StateTransferKeys.BLOCK_BUFFER_SIZE, blockBufferSize)
+                .with(StateTransferKeys.CHANNEL_SIZE, channelSize)
+                .with(StateTransferKeys.NON_BLOCKING_COMMIT_MODE, nonBlockingCommitMode));
     }
 
-    /** @throws IllegalArgumentException naming the key that is wrong and what would be right */
-    public StateConfig {
-        Check.positive("peer.gossip.state.checkInterval", checkInterval);
-        Check.positive("peer.gossip.state.responseTimeout", responseTimeout);
-        Check.between("peer.gossip.state.batchSize", batchSize, 1, 1000);
-        Check.between("peer.gossip.state.maxRetries", maxRetries, 0, 1000);
-        Check.between("peer.gossip.state.blockBufferSize", blockBufferSize, 1, 10_000);
-        Check.between("peer.gossip.state.channelSize", channelSize, 0, 100_000);
-    }
-
-    /** Fabric's defaults: the periodic round is off. */
+    /** Returns the settings in which every key has its default. */
     public static StateConfig defaults() {
-        return new StateConfig(false, Duration.ofSeconds(10), Duration.ofSeconds(3), 10, 3, 20, 100, false);
+        return new StateConfig(SettingValues.DEFAULTS);
     }
 
-    /** These settings with the periodic round on or off. */
+    /** Returns {@code peer.gossip.state.enabled}. */
+    public boolean enabled() {
+        return values.get(StateTransferKeys.ENABLED);
+    }
+
+    /** Returns {@code peer.gossip.state.checkInterval}. */
+    public Duration checkInterval() {
+        return values.get(StateTransferKeys.CHECK_INTERVAL);
+    }
+
+    /** Returns {@code peer.gossip.state.responseTimeout}. */
+    public Duration responseTimeout() {
+        return values.get(StateTransferKeys.RESPONSE_TIMEOUT);
+    }
+
+    /** Returns {@code peer.gossip.state.batchSize}. */
+    public int batchSize() {
+        return values.get(StateTransferKeys.BATCH_SIZE);
+    }
+
+    /** Returns {@code peer.gossip.state.maxRetries}. */
+    public int maxRetries() {
+        return values.get(StateTransferKeys.MAX_RETRIES);
+    }
+
+    /** Returns {@code peer.gossip.state.blockBufferSize}. */
+    public int blockBufferSize() {
+        return values.get(StateTransferKeys.BLOCK_BUFFER_SIZE);
+    }
+
+    /** Returns {@code peer.gossip.state.channelSize}. */
+    public int channelSize() {
+        return values.get(StateTransferKeys.CHANNEL_SIZE);
+    }
+
+    /** Returns {@code peer.gossip.nonBlockingCommitMode}. */
+    public boolean nonBlockingCommitMode() {
+        return values.get(StateTransferKeys.NON_BLOCKING_COMMIT_MODE);
+    }
+
+    /** Returns {@code peer.gossip.state.ordererFallback}. */
+    public boolean ordererFallback() {
+        return values.get(StateTransferKeys.ORDERER_FALLBACK);
+    }
+
+    /**
+     * Returns a copy with periodic state transfer on or off. Known gaps are requested in either case, because a
+     * follower that misses a block would otherwise never catch up.
+     */
     public StateConfig withEnabled(boolean value) {
-        return new StateConfig(
-                value,
-                checkInterval,
-                responseTimeout,
-                batchSize,
-                maxRetries,
-                blockBufferSize,
-                channelSize,
-                nonBlockingCommitMode,
-                ordererFallback);
+        return new StateConfig(values.with(StateTransferKeys.ENABLED, value));
     }
 }

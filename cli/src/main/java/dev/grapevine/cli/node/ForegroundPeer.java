@@ -12,6 +12,7 @@ import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.metrics.StatsdReporter;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.proto.settings.OperationsKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class ForegroundPeer {
             WarmUp warmUp = new WarmUp(service::work, HeapTrimmer::shrink);
             Termination.Start start = () -> {
                 start(service, configuration.node());
-                if (configuration.warmsUp()) {
+                if (configuration.services().get(OperationsKeys.WARM_UP_ENABLED)) {
                     warmUp.start();
                 }
             };

@@ -130,7 +130,7 @@ class ContainersTest {
     }
 
     private static List<String> variables() {
-        return KeyCatalogue.load().entries().stream()
+        return KeyCatalogue.KEYS.stream()
                 .map(key -> "CORE_" + key.name().toUpperCase(Locale.ROOT).replace('.', '_'))
                 .toList();
     }

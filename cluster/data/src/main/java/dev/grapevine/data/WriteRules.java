@@ -1,6 +1,8 @@
 package dev.grapevine.data;
 
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,16 +14,20 @@ import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
 
 /**
- * The peers that may write each collection. Every member of a scope may write a collection that has no rule. All members need the same rules: an
- * entry that one takes and another refuses stays a difference between them.
- *
- * @param policies by the names of the collections; each is satisfied by one signature
+ * The write policies of replicated data. One signature satisfies a policy, and every member of a scope may write a
+ * collection that has none. All members need the same rules, because replicas never converge on an entry that one
+ * accepts and another refuses.
  */
-public record WriteRules(Map<String, SignaturePolicy> policies) {
+@PublicApi
+public record WriteRules(@Internal Map<String, SignaturePolicy> policies) {
+    /** Every member may write every collection. */
     public static final WriteRules NONE = new WriteRules(Map.of());
 
     private static final Pattern RULE = Pattern.compile("(\\S+)\\s+OR\\((.*)\\)");
     private static final Pattern SIGNER = Pattern.compile("\\s*'([^']+)\\.(member|admin|client|peer|orderer)'\\s*");
+
+    @Internal
+    public WriteRules {}
 
     /**
      * Reads rules such as {@code map/routes OR('Org1MSP.admin','Org2MSP.peer')}.

@@ -1,6 +1,9 @@
 package dev.grapevine.node.config;
 
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.PeerKeys;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -22,11 +25,11 @@ public final class Addresses {
     private Addresses() {}
 
     /** Whether {@code address} can be listened at; notes a fault if not. */
-    public static boolean check(Settings settings, String key, String address) {
+    static boolean check(Settings settings, Key<?> key, String address) {
         return read(settings, key, address).isPresent();
     }
 
-    private static Optional<Endpoint> read(Settings settings, String key, String address) {
+    private static Optional<Endpoint> read(Settings settings, Key<?> key, String address) {
         Optional<Endpoint> endpoint = Endpoint.parseListening(address).accepted();
         if (endpoint.isEmpty()) {
             settings.fault(key, address, "it must be host:port, such as peer0.org1.example.com:7051");
@@ -40,21 +43,21 @@ public final class Addresses {
      * not look again.
      */
     public static String advertised(Settings settings) {
-        String configured = settings.text("peer.address", "");
-        boolean detects = settings.flag("peer.addressAutoDetect", false);
+        String configured = settings.get(PeerKeys.ADDRESS);
+        boolean detects = settings.get(PeerKeys.ADDRESS_AUTO_DETECT);
         if (configured.isEmpty()) {
             settings.fault(
-                    "peer.address",
+                    PeerKeys.ADDRESS,
                     "",
                     "it must be the address that other peers dial, such as peer0.org1.example.com:7051");
             return STAND_IN;
         }
-        Optional<Endpoint> endpoint = read(settings, "peer.address", configured);
+        Optional<Endpoint> endpoint = read(settings, PeerKeys.ADDRESS, configured);
         if (endpoint.isEmpty()) {
             return STAND_IN;
         }
         if (endpoint.get().port() == 0) {
-            settings.fault("peer.address", configured, "it must have a port from 1 to 65535");
+            settings.fault(PeerKeys.ADDRESS, configured, "it must have a port from 1 to 65535");
             return STAND_IN;
         }
         if (!detects && !ANY.contains(endpoint.get().host())) {
@@ -62,9 +65,15 @@ public final class Addresses {
         }
         Optional<String> own = ownHost();
         if (own.isEmpty()) {
-            settings.fault("peer.address", configured, "this machine has no network address yet to advertise instead");
+            settings.fault(
+                    PeerKeys.ADDRESS, configured, "this machine has no network address yet to advertise instead");
         }
         return new Endpoint(own.orElse("localhost"), endpoint.get().port()).toString();
+    }
+
+    /** Returns whether a reading decides the {@linkplain #advertised advertised} address. */
+    public static boolean isChanged(Settings settings) {
+        return settings.changes(PeerKeys.ADDRESS, PeerKeys.ADDRESS_AUTO_DETECT);
     }
 
     /**
@@ -72,22 +81,22 @@ public final class Addresses {
      * organisations. A host without a port therefore gets the port of {@code internal}.
      */
     static String external(Settings settings, String internal) {
-        String key = "peer.gossip.externalEndpoint";
-        String configured = settings.text(key, "");
+        Key<String> key = MembershipKeys.EXTERNAL_ENDPOINT;
+        String configured = settings.get(key);
         if (configured.isEmpty() || Endpoint.fault(configured).isEmpty()) {
             return configured;
         }
         String completed = configured + internal.substring(Math.max(0, internal.lastIndexOf(':')));
         boolean usable = Endpoint.fault(completed).isEmpty();
-        settings.tolerate(key, configured, "it must be host:port", usable ? completed : "no external endpoint");
+        settings.tolerate(key.name(), configured, "it must be host:port", usable ? completed : "no external endpoint");
         return usable ? completed : "";
     }
 
     /** The bootstrap peers that can be dialled. A Go peer starts with the others too, and never reaches them. */
     static List<String> bootstrap(Settings settings) {
-        String key = "peer.gossip.bootstrap";
+        Key<List<String>> key = MembershipKeys.BOOTSTRAP;
         List<String> usable = new ArrayList<>();
-        for (String entry : settings.list(key)) {
+        for (String entry : settings.get(key)) {
             Endpoint.fault(entry)
                     .ifPresentOrElse(
                             fault -> settings.warn(key + " has the entry '" + entry + "', which is ignored: " + fault),

@@ -2,6 +2,9 @@ package dev.grapevine.node.config;
 
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
+import dev.grapevine.proto.settings.IdentityKeys;
+import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.SettingValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,11 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the keys below {@code peer.BCCSP}, which say where the key of the enrollment certificate is. */
 public final class BccspReader {
-    static final String PIN = "peer.BCCSP.PKCS11.Pin";
-
-    private static final String PROVIDER = "peer.BCCSP.Default";
-    private static final String KEY_IDS = "peer.BCCSP.PKCS11.KeyIds";
-
     private final Settings settings;
     private final boolean usesToken;
 
@@ -27,37 +25,61 @@ public final class BccspReader {
 
     /** Reads the keys; the settings have the faults afterwards. */
     public static KeySource read(Settings settings) {
-        String provider = settings.text(PROVIDER, "SW");
+        String provider = settings.get(IdentityKeys.BCCSP_DEFAULT);
         boolean usesToken = provider.equalsIgnoreCase("PKCS11");
         if (!usesToken && !provider.equalsIgnoreCase("SW")) {
-            settings.fault(PROVIDER, provider, "it must be SW or PKCS11");
+            settings.fault(IdentityKeys.BCCSP_DEFAULT, provider, "it must be SW or PKCS11");
         }
-        KeySource files = new KeySource.KeyFiles(settings.path("peer.BCCSP.SW.FileKeyStore.KeyStore"));
+        KeySource files = new KeySource.KeyFiles(settings.get(IdentityKeys.KEY_STORE));
         KeySource token = new BccspReader(settings, usesToken).token();
         return usesToken ? token : files;
     }
 
-    private Pkcs11Settings token() {
-        return new Pkcs11Settings(
-                required("peer.BCCSP.PKCS11.Library", "the path of the HSM's PKCS#11 library"),
-                required("peer.BCCSP.PKCS11.Label", "the label of the token"),
-                required(PIN, "the user PIN of the token"),
-                keyIds(),
-                Optional.of(settings.text("peer.BCCSP.PKCS11.AltID", "")).filter(id -> !id.isEmpty()));
+    /** Reads the keys if any of them changes. The current source may be one that no keys can describe. */
+    public static KeySource readOrKeep(Settings settings, KeySource current) {
+        boolean changes = IdentityKeys.SECTION.keys().stream()
+                .anyMatch(key -> key.name().startsWith("peer.BCCSP.") && settings.changes(key));
+        return changes ? read(settings) : current;
     }
 
-    /** The value is not stripped, because a PIN may contain blanks. */
-    private String required(String key, String meaning) {
-        String value = settings.raw(key).map(String::valueOf).orElse("");
+    /** Returns the values that describe a source, so that an application can change a single one. */
+    public static SettingValues valuesOf(KeySource source) {
+        if (source instanceof Pkcs11Settings token) {
+            return SettingValues.DEFAULTS
+                    .with(IdentityKeys.BCCSP_DEFAULT, "PKCS11")
+                    .with(IdentityKeys.LIBRARY, token.library())
+                    .with(IdentityKeys.LABEL, token.label())
+                    .with(IdentityKeys.PIN, token.pin())
+                    .with(IdentityKeys.ALT_ID, token.altId().orElse(""))
+                    .with(
+                            IdentityKeys.KEY_IDS,
+                            token.keyIds().entrySet().stream()
+                                    .map(id -> Map.of("SKI", id.getKey(), "ID", id.getValue()))
+                                    .toList());
+        }
+        return SettingValues.DEFAULTS;
+    }
+
+    private Pkcs11Settings token() {
+        return new Pkcs11Settings(
+                required(IdentityKeys.LIBRARY, "the path of the HSM's PKCS#11 library"),
+                required(IdentityKeys.LABEL, "the label of the token"),
+                required(IdentityKeys.PIN, "the user PIN of the token"),
+                keyIds(),
+                Optional.of(settings.get(IdentityKeys.ALT_ID)).filter(id -> !id.isEmpty()));
+    }
+
+    private String required(Key<String> key, String meaning) {
+        String value = settings.get(key);
         if (value.isEmpty() && usesToken) {
-            settings.fault(key, "", "it must be " + meaning + ", because " + PROVIDER + " is PKCS11");
+            settings.fault(key, "", "it must be " + meaning + ", because " + IdentityKeys.BCCSP_DEFAULT + " is PKCS11");
         }
         return value;
     }
 
     /** A file has a list of mappings with {@code SKI} and {@code ID}. A variable has {@code SKI ID,SKI ID}. */
     private Map<String, String> keyIds() {
-        Object value = settings.raw(KEY_IDS).orElse(List.of());
+        Object value = settings.get(IdentityKeys.KEY_IDS);
         List<?> entries =
                 value instanceof List<?> list ? list : List.of(value.toString().split(",", -1));
         Map<String, String> ids = new HashMap<>();
@@ -68,7 +90,8 @@ public final class BccspReader {
                     && !pair.get(1).isEmpty()) {
                 ids.put(pair.get(0).toLowerCase(Locale.ROOT), pair.get(1));
             } else if (usesToken && !String.join("", pair).isEmpty()) {
-                settings.fault(KEY_IDS, entry, "each entry must have an SKI of 64 hexadecimal digits, and an ID");
+                settings.fault(
+                        IdentityKeys.KEY_IDS, entry, "each entry must have an SKI of 64 hexadecimal digits, and an ID");
             }
         }
         return ids;

@@ -3,6 +3,8 @@ package dev.grapevine.node.config;
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.node.MemberSettings;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.settings.IdentityKeys;
+import dev.grapevine.proto.settings.PeerKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,7 @@ import java.util.Optional;
  * @param listenAddress {@code host:port} to bind ({@code peer.listenAddress})
  * @param address {@code host:port} at which others reach it, detected if so configured ({@code peer.address})
  * @param localMspId its organisation ({@code peer.localMspId})
- * @param mspConfigPath the folder of its identity ({@code peer.mspConfigPath})
+ * @param mspConfigPath the directory of its identity ({@code peer.mspConfigPath})
  * @param fileSystemPath where it keeps its data ({@code peer.fileSystemPath})
  * @param tls empty if TLS is switched off ({@code peer.tls.*})
  * @param keys where the key of its enrollment certificate is ({@code peer.BCCSP.*})
@@ -64,7 +66,7 @@ public record NodeConfiguration(
     /**
      * Reads what a node without channels needs of a {@code core.yaml} and the {@code CORE_…} variables over it.
      *
-     * @param file relative paths in it and in the environment are relative to its folder
+     * @param file relative paths in it and in the environment are relative to its directory
      * @param environment normally {@link System#getenv()}
      * @throws IOException if the file cannot be read
      * @throws ConfigurationException if it cannot be used; the message has all faults at once
@@ -94,43 +96,47 @@ public record NodeConfiguration(
         String address = Addresses.advertised(settings);
         Optional<TlsConfiguration> tls = TlsConfiguration.ofPeer(settings);
         return new NodeConfiguration(
-                settings.text("peer.id", "peer"),
-                settings.text("peer.networkId", "dev"),
+                settings.get(PeerKeys.ID),
+                settings.get(PeerKeys.NETWORK_ID),
                 listenAddress(settings),
                 address,
                 mspId(settings),
-                mspFolder(settings),
-                settings.path("peer.fileSystemPath").orElse(Path.of("/var/hyperledger/production")),
+                mspDirectory(settings),
+                settings.get(PeerKeys.FILE_SYSTEM_PATH),
                 tls,
                 new MemberReader(settings).read(address),
                 OperationsSettings.read(settings),
                 BccspReader.read(settings));
     }
 
-    private static String listenAddress(Settings settings) {
-        String address = settings.text("peer.listenAddress", "0.0.0.0:7051");
-        Addresses.check(settings, "peer.listenAddress", address);
+    public static String listenAddress(Settings settings) {
+        String address = settings.get(PeerKeys.LISTEN_ADDRESS);
+        Addresses.check(settings, PeerKeys.LISTEN_ADDRESS, address);
         return address;
     }
 
-    private static MspId mspId(Settings settings) {
-        String name = settings.text("peer.localMspId", "");
+    public static MspId mspId(Settings settings) {
+        String name = settings.get(IdentityKeys.LOCAL_MSP_ID);
         if (name.isEmpty()) {
-            settings.fault("peer.localMspId", "", "it must be the MSP ID of this peer's organisation, such as Org1MSP");
+            settings.fault(
+                    IdentityKeys.LOCAL_MSP_ID,
+                    "",
+                    "it must be the MSP ID of this peer's organisation, such as Org1MSP");
             return new MspId("unset");
         }
         return new MspId(name);
     }
 
-    private static Path mspFolder(Settings settings) {
-        Path folder = settings.path("peer.mspConfigPath").orElse(settings.resolve("msp"));
-        if (!Files.isDirectory(folder)) {
+    public static Path mspDirectory(Settings settings) {
+        Path directory =
+                settings.resolve(settings.get(IdentityKeys.MSP_CONFIG_PATH).toString());
+        if (!Files.isDirectory(directory)) {
             settings.fault(
-                    "peer.mspConfigPath",
-                    folder,
+                    IdentityKeys.MSP_CONFIG_PATH,
+                    directory,
                     "there is no such directory; it must be the peer's MSP directory (signcerts, keystore,"
                             + " cacerts, …)");
         }
-        return folder;
+        return directory;
     }
 }

@@ -2,38 +2,46 @@ package dev.grapevine.node.config;
 
 import dev.grapevine.node.metrics.StatsdSettings;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.OperationsKeys;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * The operations endpoint.
+ * The settings of the operations endpoint and of metrics, which {@code NodeOperations.start} takes. Create them with
+ * {@link #at}, or take them from a {@code core.yaml} with {@code PeerConfiguration.operations}.
  *
- * @param listenAddress {@code host:port}; empty for none ({@code operations.listenAddress})
- * @param tls its credentials; empty for plain HTTP ({@code operations.tls.*})
- * @param metrics whether {@code /metrics} is served ({@code metrics.provider} is {@code prometheus})
- * @param statsd the server that receives the metrics; empty unless {@code metrics.provider} is {@code statsd}
+ * @param listenAddress the {@code host:port} to bind, or empty for no endpoint
+ * @param metrics whether {@code /metrics} is served
  */
+@PublicApi
 public record OperationsSettings(
         Optional<String> listenAddress,
-        Optional<TlsConfiguration> tls,
+        @Internal Optional<TlsConfiguration> tls,
         boolean metrics,
-        Optional<StatsdSettings> statsd) {
-    private static final Endpoint STATSD_ADDRESS = new Endpoint("127.0.0.1", 8125);
+        @Internal Optional<StatsdSettings> statsd) {
+
+    @Internal
+    public OperationsSettings {}
 
     /** Settings without StatsD. */
+    @Internal
     public OperationsSettings(Optional<String> listenAddress, Optional<TlsConfiguration> tls, boolean metrics) {
         this(listenAddress, tls, metrics, Optional.empty());
     }
 
+    /** Returns settings that serve health checks and Prometheus metrics at this {@code host:port}, without TLS. */
+    public static OperationsSettings at(String listenAddress) {
+        return new OperationsSettings(Optional.of(listenAddress), Optional.empty(), true);
+    }
+
+    @Internal
     public static OperationsSettings read(Settings settings) {
         Optional<String> address =
-                Optional.of(settings.text("operations.listenAddress", "")).filter(text -> !text.isEmpty());
-        address.ifPresent(text -> Addresses.check(settings, "operations.listenAddress", text));
-        String provider = settings.word("metrics.provider", "disabled");
-        if (!Set.of("prometheus", "statsd", "disabled").contains(provider)) {
-            settings.tolerate("metrics.provider", provider, "it must be prometheus, statsd or disabled", "disabled");
-        }
+                Optional.of(settings.get(OperationsKeys.LISTEN_ADDRESS)).filter(text -> !text.isEmpty());
+        address.ifPresent(text -> Addresses.check(settings, OperationsKeys.LISTEN_ADDRESS, text));
+        String provider = settings.get(OperationsKeys.METRICS_PROVIDER);
         boolean sends = provider.equals("statsd");
         StatsdSettings statsd = sends ? statsd(settings) : settings.leniently(() -> statsd(settings));
         return new OperationsSettings(
@@ -44,20 +52,21 @@ public record OperationsSettings(
     }
 
     private static StatsdSettings statsd(Settings settings) {
-        String network = settings.word("metrics.statsd.network", "udp");
+        String network = settings.get(OperationsKeys.STATSD_NETWORK);
         if (!network.matches("(udp|tcp)[46]?")) {
-            settings.fault("metrics.statsd.network", network, "it must be udp or tcp");
+            settings.fault(OperationsKeys.STATSD_NETWORK, network, "it must be udp or tcp");
         }
-        String text = settings.text("metrics.statsd.address", STATSD_ADDRESS.toString());
+        String text = settings.get(OperationsKeys.STATSD_ADDRESS);
         Optional<Endpoint> address = Endpoint.parseListening(text).accepted().filter(server -> server.port() > 0);
+        String example = OperationsKeys.STATSD_ADDRESS.defaultValue();
         if (address.isEmpty()) {
-            settings.fault("metrics.statsd.address", text, "it must be host:port, such as " + STATSD_ADDRESS);
+            settings.fault(OperationsKeys.STATSD_ADDRESS, text, "it must be host:port, such as " + example);
         }
-        Duration interval = settings.duration("metrics.statsd.writeInterval", Duration.ofSeconds(10));
+        Duration interval = settings.get(OperationsKeys.STATSD_WRITE_INTERVAL);
         return new StatsdSettings(
                 network.startsWith("tcp"),
-                address.orElse(STATSD_ADDRESS),
+                address.orElseGet(() -> Endpoint.parse(example).value()),
                 interval,
-                settings.text("metrics.statsd.prefix", ""));
+                settings.get(OperationsKeys.STATSD_PREFIX));
     }
 }

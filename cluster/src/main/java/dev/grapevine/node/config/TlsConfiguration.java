@@ -1,5 +1,8 @@
 package dev.grapevine.node.config;
 
+import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.OperationsKeys;
+import dev.grapevine.proto.settings.TlsKeys;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,46 +31,54 @@ public record TlsConfiguration(
         clientRootCas = List.copyOf(clientRootCas);
     }
 
-    /** Those of the operations endpoint, which checks every certificate that a client shows; empty if it is without TLS. */
+    /** Reads the files of the operations endpoint, which checks every certificate that a client presents. */
     static Optional<TlsConfiguration> ofOperations(Settings settings) {
-        return read(settings, "operations.tls", true);
-    }
-
-    /** @param checksAll whether the authorities of clients count also where no client must show a certificate */
-    private static Optional<TlsConfiguration> read(Settings settings, String prefix, boolean checksAll) {
-        if (!settings.flag(prefix + ".enabled", false)) {
+        if (!settings.get(OperationsKeys.TLS_ENABLED)) {
             return Optional.empty();
         }
-        Path certificate = settings.existingFile(prefix + ".cert.file");
-        Path key = settings.existingFile(prefix + ".key.file");
-        boolean required = settings.flag(prefix + ".clientAuthRequired", false);
-        String rootsKey = prefix + ".clientRootCAs.files";
-        List<Path> named =
-                settings.list(rootsKey).stream().map(settings::resolve).toList();
-        // Fabric's sample names a file that is often nowhere, and a Go peer does not look for it.
-        List<Path> clientRoots = required || checksAll ? named : List.of();
-        clientRoots.forEach(file -> settings.requireFile(rootsKey, file));
-        return Optional.of(
-                new TlsConfiguration(certificate, key, Optional.empty(), required, clientRoots, certificate, key));
+        Path certificate = settings.existingFile(OperationsKeys.TLS_CERT_FILE);
+        Path key = settings.existingFile(OperationsKeys.TLS_KEY_FILE);
+        return Optional.of(new TlsConfiguration(
+                certificate,
+                key,
+                Optional.empty(),
+                settings.get(OperationsKeys.TLS_CLIENT_AUTH_REQUIRED),
+                existingFiles(settings, OperationsKeys.TLS_CLIENT_ROOT_CAS_FILES),
+                certificate,
+                key));
     }
 
-    /** Those of the peer's own port, with the credentials for dialling that only its section has. */
-    static Optional<TlsConfiguration> ofPeer(Settings settings) {
-        if (settings.raw("peer.tls.enabled").isEmpty()) {
-            settings.fault("peer.tls.enabled", "", "it must be set: true, or false to run without TLS");
+    /** Reads the files of the peer's own port. The result is empty if TLS is off. */
+    public static Optional<TlsConfiguration> ofPeer(Settings settings) {
+        if (settings.find(TlsKeys.ENABLED).isEmpty()
+                && settings.raw(TlsKeys.ENABLED.name()).isEmpty()) {
+            settings.fault(TlsKeys.ENABLED, "", "it must be set: true, or false to run without TLS");
         }
-        return read(settings, "peer.tls", false).map(server -> {
-            Optional<Path> root = settings.path("peer.tls.rootcert.file");
-            root.ifPresent(file -> settings.requireFile("peer.tls.rootcert.file", file));
-            boolean own = settings.isSet("peer.tls.clientCert.file") || settings.isSet("peer.tls.clientKey.file");
-            return new TlsConfiguration(
-                    server.certificate(),
-                    server.key(),
-                    root,
-                    server.clientAuthRequired(),
-                    server.clientRootCas(),
-                    own ? settings.existingFile("peer.tls.clientCert.file") : server.certificate(),
-                    own ? settings.existingFile("peer.tls.clientKey.file") : server.key());
-        });
+        if (!settings.get(TlsKeys.ENABLED)) {
+            return Optional.empty();
+        }
+        Path certificate = settings.existingFile(TlsKeys.CERT_FILE);
+        Path key = settings.existingFile(TlsKeys.KEY_FILE);
+        boolean mutual = settings.get(TlsKeys.CLIENT_AUTH_REQUIRED);
+        // Fabric's sample names a file that is often missing, and a Go peer reads it only for mutual TLS.
+        List<Path> clientRoots = mutual ? existingFiles(settings, TlsKeys.CLIENT_ROOT_CAS_FILES) : List.of();
+        Optional<Path> root = settings.get(TlsKeys.ROOTCERT_FILE);
+        root.ifPresent(file -> settings.requireFile(TlsKeys.ROOTCERT_FILE, file));
+        boolean own = settings.get(TlsKeys.CLIENT_CERT_FILE).isPresent()
+                || settings.get(TlsKeys.CLIENT_KEY_FILE).isPresent();
+        return Optional.of(new TlsConfiguration(
+                certificate,
+                key,
+                root,
+                mutual,
+                clientRoots,
+                own ? settings.existingFile(TlsKeys.CLIENT_CERT_FILE) : certificate,
+                own ? settings.existingFile(TlsKeys.CLIENT_KEY_FILE) : key));
+    }
+
+    private static List<Path> existingFiles(Settings settings, Key<List<Path>> key) {
+        List<Path> files = settings.get(key);
+        files.forEach(file -> settings.requireFile(key, file));
+        return files;
     }
 }

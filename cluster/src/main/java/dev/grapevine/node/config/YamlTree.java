@@ -2,6 +2,7 @@ package dev.grapevine.node.config;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.proto.settings.Key;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class YamlTree {
     private static final Pattern PIN = Pattern.compile("(?im)^[^#\\n]*\\bpin\\b[\"': \\t]*[^\"':#\\s]");
     private static final Pattern LINE = Pattern.compile(", line (\\d+), column");
-
-    /** The keys that have a list of mappings. Viper takes a single mapping for a list of one. */
-    private static final Pattern LISTS = Pattern.compile(
-            "(?i)chaincode\\.externalBuilders|peer\\.deliveryclient\\.addressOverrides|peer\\.BCCSP\\.PKCS11\\.KeyIds");
 
     private YamlTree() {}
 
@@ -70,7 +67,7 @@ public final class YamlTree {
     }
 
     private static void flatten(String key, @Nullable Object value, Map<String, Object> flat) {
-        if (value instanceof Map && LISTS.matcher(key).matches()) {
+        if (value instanceof Map && hasMappings(key)) {
             flatten(key, asList(value), flat);
         } else if (value instanceof Map<?, ?> branch) {
             String prefix = key.isEmpty() ? "" : key + ".";
@@ -78,6 +75,13 @@ public final class YamlTree {
         } else if (value != null && flat.put(key, value) != null) {
             throw new IllegalArgumentException("has " + key + " twice, in different letter case");
         }
+    }
+
+    /** Viper takes a single mapping for a list of one. */
+    private static boolean hasMappings(String name) {
+        return KeyCatalogue.find(name)
+                .filter(key -> key.type() == Key.Type.MAPPINGS)
+                .isPresent();
     }
 
     /**

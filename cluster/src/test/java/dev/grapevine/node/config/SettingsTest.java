@@ -24,61 +24,61 @@ class SettingsTest {
         forAll(inputs -> {
             String text = inputs.text();
             Settings settings = with(text);
-            settings.duration("key", Duration.ZERO);
-            settings.size("key", 1);
-            settings.number("key", 1, 0);
-            settings.flag("key", true);
-            assertThat(settings.list("key")).noneMatch(String::isEmpty);
+            settings.parser().duration("key", Duration.ZERO);
+            settings.parser().size("key", 1);
+            settings.parser().number("key", 1, 0);
+            settings.parser().flag("key", true);
+            assertThat(settings.parser().list("key")).noneMatch(String::isEmpty);
         });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a b", "a,b", "[a, b]", "[ \"a\" 'b' ]", " a ,  b ", "[a, '', b]"})
     void readsListsHoweverTheyAreWritten(String text) {
-        assertThat(with(text).list("key")).containsExactly("a", "b");
+        assertThat(with(text).parser().list("key")).containsExactly("a", "b");
     }
 
     @Test
     void readsAYamlListAsItIs() {
-        assertThat(with(List.of("a", "b c")).list("key")).containsExactly("a", "b c");
+        assertThat(with(List.of("a", "b c")).parser().list("key")).containsExactly("a", "b c");
     }
 
     @ParameterizedTest
     @CsvSource({"104857600, 104857600", "100MB, 104857600", "100m, 104857600", "1k, 1024", "1 GB, 1073741824"})
     void readsSizes(String text, int bytes) {
-        assertThat(with(text).size("key", 1)).isEqualTo(bytes);
+        assertThat(with(text).parser().size("key", 1)).isEqualTo(bytes);
     }
 
     @Test
     void takesZeroForTheDefaultAsFabricDoes() {
-        assertThat(with(0).number("key", 7, 1)).isEqualTo(7);
-        assertThat(with(0).number("key", 7, 0)).isZero();
-        assertThat(with("0s").duration("key", Duration.ofSeconds(3))).isEqualTo(Duration.ofSeconds(3));
+        assertThat(with(0).parser().number("key", 7, 1)).isEqualTo(7);
+        assertThat(with(0).parser().number("key", 7, 0)).isZero();
+        assertThat(with("0s").parser().duration("key", Duration.ofSeconds(3))).isEqualTo(Duration.ofSeconds(3));
     }
 
     @Test
     void aPathThatTheSystemCannotHaveIsAFaultLikeAnyOther() {
         Settings settings = with("no\0path");
-        settings.path("key");
+        settings.parser().path("key");
 
         assertThatThrownBy(settings::requireNoFaults).hasMessageContainingAll("is not a valid path", "LC_ALL");
     }
 
     @Test
     void takesZeroForNoLimit() {
-        assertThat(with(0).limit("key", 7)).isEqualTo(Integer.MAX_VALUE);
-        assertThat(with("").limit("key", 7)).isEqualTo(7);
+        assertThat(with(0).parser().limit("key", 7)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(with("").parser().limit("key", 7)).isEqualTo(7);
     }
 
     @Test
     void takesYesForTrueOnlyWhereAReleaseOfFabricDoes() {
         Settings file = with("on");
-        assertThat(file.flag("key", false)).isTrue();
+        assertThat(file.parser().flag("key", false)).isTrue();
         assertThat(file.warnings())
                 .containsExactly("key is 'on' and counts as true, but Fabric v3 reads it as false. Write true");
 
         Settings variable = new Settings(Map.of(), Map.of("CORE_KEY", "yes"), Path.of("core.yaml"));
-        assertThat(variable.flag("key", false)).isFalse();
+        assertThat(variable.parser().flag("key", false)).isFalse();
         assertThat(variable.warnings()).containsExactly("key is 'yes': it must be true or false. Using false instead");
     }
 
@@ -134,17 +134,17 @@ class SettingsTest {
     void usesADurationWithoutAUnitOnlyIfItCanMeanNanoseconds(String text, boolean used) {
         Settings settings = inVariable("key", text);
 
-        assertThat(settings.duration("key", Duration.ofSeconds(3))).hasMillis(used ? 1500 : 3000);
+        assertThat(settings.parser().duration("key", Duration.ofSeconds(3))).hasMillis(used ? 1500 : 3000);
         assertThat(settings.warnings()).hasSize(used ? 0 : 1).allMatch(warning -> warning.endsWith("Using 3s instead"));
         assertThat(settings.faults()).isEmpty();
     }
 
     @Test
     void readsLargeNumbersAndHelmsExponents() {
-        assertThat(with("1.048576e+08").size("key", 1)).isEqualTo(104_857_600);
-        assertThat(with("4GB").size("key", 1)).isEqualTo(Integer.MAX_VALUE);
-        assertThat(with("1000000000").number("key", 7, 1)).isEqualTo(1_000_000_000);
-        assertThat(with("9999999999").number("key", 7, 1)).isEqualTo(1_000_000_000);
+        assertThat(with("1.048576e+08").parser().size("key", 1)).isEqualTo(104_857_600);
+        assertThat(with("4GB").parser().size("key", 1)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(with("1000000000").parser().number("key", 7, 1)).isEqualTo(1_000_000_000);
+        assertThat(with("9999999999").parser().number("key", 7, 1)).isEqualTo(1_000_000_000);
     }
 
     @ParameterizedTest
@@ -152,10 +152,10 @@ class SettingsTest {
     void takesAnUnreadableVariableForZeroAsFabricDoes(String text) {
         Settings settings = inVariable("key", text);
 
-        assertThat(settings.number("key", 7, 1)).isEqualTo(7);
-        assertThat(settings.limit("key", 7)).isEqualTo(Integer.MAX_VALUE);
-        assertThat(settings.size("key", 7)).isEqualTo(7);
-        assertThat(settings.flag("key", true)).isFalse();
+        assertThat(settings.parser().number("key", 7, 1)).isEqualTo(7);
+        assertThat(settings.parser().limit("key", 7)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(settings.parser().size("key", 7)).isEqualTo(7);
+        assertThat(settings.parser().flag("key", true)).isFalse();
         assertThat(settings.warnings()).hasSize(4);
         assertThat(settings.faults()).isEmpty();
     }
@@ -174,7 +174,7 @@ class SettingsTest {
             settings.standInForGoPeer();
         }
 
-        assertThat(settings.flag(key, true)).isFalse();
+        assertThat(settings.parser().flag(key, true)).isFalse();
         assertThat(settings.faults()).hasSize(faults);
         assertThat(settings.warnings()).hasSize(1 - faults);
     }
@@ -183,9 +183,9 @@ class SettingsTest {
     void saysThatAnUnreadableValueSwitchesAProtectionOff() {
         Settings tls = inVariable("peer.tls.clientAuthRequired", "ture");
         tls.standInForGoPeer();
-        tls.flag("peer.tls.clientAuthRequired", false);
+        tls.parser().flag("peer.tls.clientAuthRequired", false);
         Settings limit = inVariable("key", "25OO");
-        limit.limit("key", 2500);
+        limit.parser().limit("key", 2500);
 
         assertThat(tls.warnings()).singleElement().asString().contains("THIS PROTECTION IS OFF");
         assertThat(limit.warnings()).singleElement().asString().endsWith("Using no limit instead");
@@ -197,8 +197,8 @@ class SettingsTest {
         Settings settings =
                 new Settings(Map.of("key", text, "ledger.retention.blocks", text), Map.of(), Path.of("core.yaml"));
 
-        assertThat(settings.number("key", 7, 0)).isEqualTo(read);
-        settings.number("ledger.retention.blocks", 0, 0);
+        assertThat(settings.parser().number("key", 7, 0)).isEqualTo(read);
+        settings.parser().number("ledger.retention.blocks", 0, 0);
 
         assertThat(settings.warnings()).singleElement().asString().endsWith("Using " + read + " instead");
         assertThat(settings.faults()).singleElement().asString().startsWith("ledger.retention.blocks is");
@@ -206,7 +206,7 @@ class SettingsTest {
 
     @Test
     void readsASizeWithALeadingZeroAsDecimal() {
-        assertThat(with("010000000").size("key", 1)).isEqualTo(10_000_000);
+        assertThat(with("010000000").parser().size("key", 1)).isEqualTo(10_000_000);
     }
 
     @Test

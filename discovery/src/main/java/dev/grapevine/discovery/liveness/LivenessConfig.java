@@ -2,29 +2,30 @@ package dev.grapevine.discovery.liveness;
 
 import dev.grapevine.proto.Check;
 import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
 
 /**
- * How fast and how calmly failures among Grapevine peers are noticed. The names in parentheses are memberlist's; formulas are
- * the same. In them {@code n} is the number of peers, ourselves included.
+ * The timing of the SWIM failure detector. Choose {@link #lan}, {@link #wan} or {@link #local}. The formulas and the
+ * names in parentheses are memberlist's, and {@code n} is the number of members including this one.
  *
- * @param probeInterval between two probes of ours, and how long one may take until its target is suspected (ProbeInterval);
- *     shorter finds failures sooner for more traffic and less patience
- * @param probeTimeout for the answer to a direct probe, before others are asked to probe too (ProbeTimeout); a little more
- *     than the slowest round trip that is normal
- * @param indirectProbes how many others are asked to probe whoever does not answer us (IndirectChecks); more survive worse
- *     links
- * @param suspicionMultiplier of the shortest suspicion, {@code multiplier * max(1, log10(n)) * probeInterval}
- *     (SuspicionMult); longer gives a slow peer more time to refute. Two less is how many others must confirm a suspicion
- *     to shorten it to that
- * @param suspicionMaxMultiplier times the shortest, the suspicion nobody confirms (SuspicionMaxTimeoutMult)
- * @param awarenessMaximum bound of the multiplier by which a peer that has reason to doubt itself stretches its own probes
+ * @param probeInterval the time between probes, and the time after which an unanswered probe raises a suspicion
+ *     (ProbeInterval); a shorter interval detects failures sooner and causes more traffic
+ * @param probeTimeout the timeout of a direct probe, after which other members probe too (ProbeTimeout); it should
+ *     slightly exceed the slowest normal round trip
+ * @param indirectProbes the number of those other members (IndirectChecks); more of them tolerate worse links
+ * @param suspicionMultiplier sets the shortest suspicion to {@code multiplier * max(1, log10(n)) * probeInterval}
+ *     (SuspicionMult), which applies once {@code multiplier - 2} members have confirmed it
+ * @param suspicionMaxMultiplier the factor by which an unconfirmed suspicion lasts longer (SuspicionMaxTimeoutMult)
+ * @param awarenessMaximum the largest factor by which a member that doubts its own health slows its probes
  *     (AwarenessMaxMultiplier)
- * @param retransmitMultiplier of how often a peer passes a rumour on, {@code multiplier * ceil(log10(n + 1))}
+ * @param retransmitMultiplier makes each member forward a rumour {@code multiplier * ceil(log10(n + 1))} times
  *     (RetransmitMult)
- * @param gossipInterval between two rounds of rumours while there are any (GossipInterval)
- * @param gossipPeers how many peers a round goes to (GossipNodes)
+ * @param gossipInterval the time between rounds of rumours (GossipInterval)
+ * @param gossipPeers the number of members that receive each round (GossipNodes)
  */
+@PublicApi
 public record LivenessConfig(
         Duration probeInterval,
         Duration probeTimeout,
@@ -39,6 +40,7 @@ public record LivenessConfig(
     private static final int SUSPICION_LEAST = 2;
 
     /** @throws IllegalArgumentException naming what is wrong and what would be right */
+    @Internal
     public LivenessConfig {
         Check.positive(KEY + "probeInterval", probeInterval);
         Check.positive(KEY + "probeTimeout", probeTimeout);
@@ -58,30 +60,30 @@ public record LivenessConfig(
     }
 
     /**
-     * One data centre, or a few near each other: memberlist's LAN preset at twice the pace (its probes are a second apart),
-     * which the bound of five seconds for a silent peer among sixteen asks for.
+     * Returns the preset for one data centre or a few nearby ones. It probes twice as often as memberlist's LAN preset,
+     * so that a silent member among sixteen is detected within five seconds.
      */
     public static LivenessConfig lan() {
         return new LivenessConfig(
                 Duration.ofMillis(500), Duration.ofMillis(250), 3, 4, 6, 8, 4, Duration.ofMillis(200), 3);
     }
 
-    /** Round trips of some hundred milliseconds: memberlist's WAN preset. */
+    /** Returns memberlist's WAN preset, for round trips of several hundred milliseconds. */
     public static LivenessConfig wan() {
         return new LivenessConfig(
                 Duration.ofSeconds(5), Duration.ofSeconds(3), 3, 6, 6, 8, 4, Duration.ofMillis(500), 4);
     }
 
-    /** All on one machine: memberlist's local preset. */
+    /** Returns memberlist's local preset, for members on one machine. */
     public static LivenessConfig local() {
         return new LivenessConfig(
                 Duration.ofSeconds(1), Duration.ofMillis(200), 1, 3, 6, 8, 2, Duration.ofMillis(100), 3);
     }
 
     /**
-     * A preset by its name.
+     * Returns the preset with this name.
      *
-     * @throws IllegalArgumentException if it is none of lan, wan and local
+     * @throws IllegalArgumentException unless the name is lan, wan or local
      */
     public static LivenessConfig preset(String name) {
         return switch (name) {

@@ -1,32 +1,64 @@
 package dev.grapevine.gossip.pull;
 
-import dev.grapevine.proto.Check;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 
 /**
- * How blocks and identities are pulled.
+ * The settings for pulling blocks and identities. A new round ends the previous one, so the interval should exceed the
+ * sum of the waits for digests and responses.
  *
- * @param interval from one round to the next ({@code peer.gossip.pullInterval}); should exceed the digest and the response
- *     wait together, since a new round ends the one before
- * @param peers whom a round asks ({@code peer.gossip.pullPeerNum})
- * @param digestWait how long digests are gathered before items are asked for ({@code peer.gossip.digestWaitTime})
- * @param requestWait how long a request may follow the digest it answers ({@code peer.gossip.requestWaitTime})
- * @param responseWait how long items are accepted after they were asked for ({@code peer.gossip.responseWaitTime})
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
  */
-public record PullConfig(
-        Duration interval, int peers, Duration digestWait, Duration requestWait, Duration responseWait) {
-    /** @throws IllegalArgumentException naming the key that is wrong */
+@PublicApi
+public record PullConfig(@Internal SettingValues values) {
+
+    /** Checks the values, and throws an {@link IllegalArgumentException} that names an invalid key. */
+    @Internal
     public PullConfig {
-        Check.positive("peer.gossip.pullInterval", interval);
-        Check.positive("peer.gossip.digestWaitTime", digestWait);
-        Check.positive("peer.gossip.requestWaitTime", requestWait);
-        Check.positive("peer.gossip.responseWaitTime", responseWait);
-        Check.positive("peer.gossip.pullPeerNum", peers);
+        values = values.checked(GossipKeys.SECTION);
     }
 
-    /** Fabric's values. */
+    /** Sets the keys that earlier releases had. All other keys have their defaults. */
+    @Internal
+    public PullConfig(Duration interval, int peers, Duration digestWait, Duration requestWait, Duration responseWait) {
+        this(SettingValues.DEFAULTS
+                .with(GossipKeys.PULL_INTERVAL, interval)
+                .with(GossipKeys.PULL_PEER_NUM, peers)
+                .with(GossipKeys.DIGEST_WAIT_TIME, digestWait)
+                .with(GossipKeys.REQUEST_WAIT_TIME, requestWait)
+                .with(GossipKeys.RESPONSE_WAIT_TIME, responseWait));
+    }
+
+    /** Returns the settings in which every key has its default. */
     public static PullConfig defaults() {
-        return new PullConfig(
-                Duration.ofSeconds(4), 3, Duration.ofSeconds(1), Duration.ofMillis(1500), Duration.ofSeconds(2));
+        return new PullConfig(SettingValues.DEFAULTS);
+    }
+
+    /** Returns {@code peer.gossip.pullInterval}. */
+    public Duration interval() {
+        return values.get(GossipKeys.PULL_INTERVAL);
+    }
+
+    /** Returns {@code peer.gossip.pullPeerNum}. */
+    public int peers() {
+        return values.get(GossipKeys.PULL_PEER_NUM);
+    }
+
+    /** Returns {@code peer.gossip.digestWaitTime}. */
+    public Duration digestWait() {
+        return values.get(GossipKeys.DIGEST_WAIT_TIME);
+    }
+
+    /** Returns {@code peer.gossip.requestWaitTime}. */
+    public Duration requestWait() {
+        return values.get(GossipKeys.REQUEST_WAIT_TIME);
+    }
+
+    /** Returns {@code peer.gossip.responseWaitTime}. */
+    public Duration responseWait() {
+        return values.get(GossipKeys.RESPONSE_WAIT_TIME);
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.docker;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
+import dev.grapevine.proto.settings.DockerKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,12 +55,12 @@ public record DockerSettings(
         /** The images of Fabric's sample configuration. */
         public static Images defaults() {
             return new Images(
-                    "$(DOCKER_NS)/fabric-ccenv:$(TWO_DIGIT_VERSION)",
-                    "$(DOCKER_NS)/fabric-baseos:$(TWO_DIGIT_VERSION)",
-                    "$(DOCKER_NS)/fabric-javaenv:2.5",
-                    "$(DOCKER_NS)/fabric-nodeenv:2.5",
-                    false,
-                    false);
+                    DockerKeys.BUILDER.defaultValue(),
+                    DockerKeys.GOLANG_RUNTIME.defaultValue(),
+                    DockerKeys.JAVA_RUNTIME.defaultValue(),
+                    DockerKeys.NODE_RUNTIME.defaultValue(),
+                    DockerKeys.GOLANG_DYNAMIC_LINK.defaultValue(),
+                    DockerKeys.PULL.defaultValue());
         }
     }
 

@@ -1,57 +1,106 @@
 package dev.grapevine.privdata;
 
-import dev.grapevine.proto.Check;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 
 /**
- * How a peer deals with private data. The keys are below {@code peer.gossip.pvtData} unless noted.
+ * The settings for storing, pulling and reconciling private data.
  *
- * @param enabled {@code enabled}: whether the peer takes, fetches and gives private data
- * @param transientstoreMaxBlockRetention blocks after which a pushed set goes that no transaction has claimed
- * @param pullRetryThreshold how long a new block's sets are pulled if reconciliation is off, and how long DeliverWithPrivateData waits for
- *     them, which is ten seconds at most
- * @param reconciliationEnabled whether a set is still asked for after that time
- * @param reconcileBatchSize most blocks whose sets are asked for in one request
- * @param reconcileSleepInterval the longest pause between two attempts at a set in its first hour
- * @param deprioritizedDataReconcilerInterval below {@code ledger.pvtdataStore}: the pause after the first hour
- * @param purgedKeyAuditLogging below {@code ledger.pvtdataStore}: whether the log names a purged key, and not only its hash
- * @param deliverImplicitCollectionsToAllReaders whether clients of other organisations get this one's implicit collections with blocks
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
  */
-public record PrivateDataConfig(
-        boolean enabled,
-        int transientstoreMaxBlockRetention,
-        Duration pullRetryThreshold,
-        boolean reconciliationEnabled,
-        int reconcileBatchSize,
-        Duration reconcileSleepInterval,
-        Duration deprioritizedDataReconcilerInterval,
-        boolean purgedKeyAuditLogging,
-        boolean deliverImplicitCollectionsToAllReaders) {
+@PublicApi
+public record PrivateDataConfig(@Internal SettingValues values) {
 
-    /** @throws IllegalArgumentException naming the key that is wrong */
+    /** Checks the values, and throws an {@link IllegalArgumentException} that names an invalid key. */
+    @Internal
     public PrivateDataConfig {
-        Check.positive("peer.gossip.pvtData.transientstoreMaxBlockRetention", transientstoreMaxBlockRetention);
-        Check.positive("peer.gossip.pvtData.reconcileBatchSize", reconcileBatchSize);
-        Check.positive("peer.gossip.pvtData.reconcileSleepInterval", reconcileSleepInterval);
-        Check.positive("ledger.pvtdataStore.deprioritizedDataReconcilerInterval", deprioritizedDataReconcilerInterval);
+        values = values.checked(PrivateDataKeys.SECTION);
     }
 
-    /** The defaults but for these two. */
+    /** Sets the keys that earlier releases had. All other keys have their defaults. */
+    @Internal
+    public PrivateDataConfig(
+            boolean enabled,
+            int transientstoreMaxBlockRetention,
+            Duration pullRetryThreshold,
+            boolean reconciliationEnabled,
+            int reconcileBatchSize,
+            Duration reconcileSleepInterval,
+            Duration deprioritizedDataReconcilerInterval,
+            boolean purgedKeyAuditLogging,
+            boolean deliverImplicitCollectionsToAllReaders) {
+        this(SettingValues.DEFAULTS
+                .with(PrivateDataKeys.ENABLED, enabled)
+                .with(PrivateDataKeys.TRANSIENTSTORE_MAX_BLOCK_RETENTION, transientstoreMaxBlockRetention)
+                .with(PrivateDataKeys.PULL_RETRY_THRESHOLD, pullRetryThreshold)
+                .with(PrivateDataKeys.RECONCILIATION_ENABLED, reconciliationEnabled)
+                .with(PrivateDataKeys.RECONCILE_BATCH_SIZE, reconcileBatchSize)
+                .with(PrivateDataKeys.RECONCILE_SLEEP_INTERVAL, reconcileSleepInterval)
+                .with(PrivateDataKeys.DEPRIORITIZED_DATA_RECONCILER_INTERVAL, deprioritizedDataReconcilerInterval)
+                .with(PrivateDataKeys.PURGED_KEY_AUDIT_LOGGING, purgedKeyAuditLogging)
+                .with(
+                        PrivateDataKeys.DELIVER_IMPLICIT_COLLECTIONS_TO_ALL_READERS,
+                        deliverImplicitCollectionsToAllReaders));
+    }
+
+    /** Sets two keys. All other keys have their defaults. */
+    @Internal
     public PrivateDataConfig(boolean enabled, int transientstoreMaxBlockRetention) {
-        this(
-                enabled,
-                transientstoreMaxBlockRetention,
-                Duration.ofSeconds(60),
-                true,
-                10,
-                Duration.ofMinutes(1),
-                Duration.ofHours(1),
-                false,
-                false);
+        this(SettingValues.DEFAULTS
+                .with(PrivateDataKeys.ENABLED, enabled)
+                .with(PrivateDataKeys.TRANSIENTSTORE_MAX_BLOCK_RETENTION, transientstoreMaxBlockRetention));
     }
 
-    /** The values of Fabric's sample configuration, except that purged keys stay out of the log. */
+    /** Returns the settings in which every key has its default. */
     public static PrivateDataConfig defaults() {
-        return new PrivateDataConfig(true, 20_000);
+        return new PrivateDataConfig(SettingValues.DEFAULTS);
+    }
+
+    /** Returns {@code peer.gossip.pvtData.enabled}. */
+    public boolean enabled() {
+        return values.get(PrivateDataKeys.ENABLED);
+    }
+
+    /** Returns {@code peer.gossip.pvtData.transientstoreMaxBlockRetention}. */
+    public int transientstoreMaxBlockRetention() {
+        return values.get(PrivateDataKeys.TRANSIENTSTORE_MAX_BLOCK_RETENTION);
+    }
+
+    /** Returns {@code peer.gossip.pvtData.pullRetryThreshold}. */
+    public Duration pullRetryThreshold() {
+        return values.get(PrivateDataKeys.PULL_RETRY_THRESHOLD);
+    }
+
+    /** Returns {@code peer.gossip.pvtData.reconciliationEnabled}. */
+    public boolean reconciliationEnabled() {
+        return values.get(PrivateDataKeys.RECONCILIATION_ENABLED);
+    }
+
+    /** Returns {@code peer.gossip.pvtData.reconcileBatchSize}. */
+    public int reconcileBatchSize() {
+        return values.get(PrivateDataKeys.RECONCILE_BATCH_SIZE);
+    }
+
+    /** Returns {@code peer.gossip.pvtData.reconcileSleepInterval}. */
+    public Duration reconcileSleepInterval() {
+        return values.get(PrivateDataKeys.RECONCILE_SLEEP_INTERVAL);
+    }
+
+    /** Returns {@code ledger.pvtdataStore.deprioritizedDataReconcilerInterval}. */
+    public Duration deprioritizedDataReconcilerInterval() {
+        return values.get(PrivateDataKeys.DEPRIORITIZED_DATA_RECONCILER_INTERVAL);
+    }
+
+    /** Returns {@code ledger.pvtdataStore.purgedKeyAuditLogging}. */
+    public boolean purgedKeyAuditLogging() {
+        return values.get(PrivateDataKeys.PURGED_KEY_AUDIT_LOGGING);
+    }
+
+    /** Returns {@code peer.gossip.pvtData.deliverImplicitCollectionsToAllReaders}. */
+    public boolean deliverImplicitCollectionsToAllReaders() {
+        return values.get(PrivateDataKeys.DELIVER_IMPLICIT_COLLECTIONS_TO_ALL_READERS);
     }
 }

@@ -3,7 +3,8 @@ package dev.grapevine.peer.config;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
-import dev.grapevine.node.config.Settings;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -14,7 +15,6 @@ import java.util.Optional;
  * @param keep the number of backups that are kept of all channels, and of each single channel ({@code ledger.backups.keep})
  */
 public record BackupSettings(Optional<Path> directory, int keep) {
-    private static final int DEFAULT_KEEP = 3;
 
     public BackupSettings {
         if (keep < 1) {
@@ -23,12 +23,11 @@ public record BackupSettings(Optional<Path> directory, int keep) {
     }
 
     public static BackupSettings defaults() {
-        return new BackupSettings(Optional.empty(), DEFAULT_KEEP);
+        return of(SettingValues.DEFAULTS);
     }
 
-    static BackupSettings read(Settings settings) {
-        return new BackupSettings(
-                settings.path("ledger.backups.rootDir"), settings.limit("ledger.backups.keep", DEFAULT_KEEP));
+    static BackupSettings of(SettingValues values) {
+        return new BackupSettings(values.get(LedgerKeys.BACKUPS_ROOT_DIR), values.get(LedgerKeys.BACKUPS_KEEP));
     }
 
     /** Applies the settings to a peer's directory. */

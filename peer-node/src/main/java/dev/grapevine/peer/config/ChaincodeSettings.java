@@ -1,8 +1,13 @@
 package dev.grapevine.peer.config;
 
 import dev.grapevine.chaincode.hosting.LaunchSettings;
-import dev.grapevine.node.config.Settings;
+import dev.grapevine.proto.settings.ChaincodeKeys;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.ServiceKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The settings for chaincodes that run on this peer.
@@ -25,7 +30,7 @@ public record ChaincodeSettings(
         boolean checksTime,
         LaunchSettings launch) {
     private static final Duration LEAST_START = Duration.ofSeconds(5);
-    private static final String DISSEMINATION = "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.";
+    private static final String TIME_FILTER = "TimeWindowCheck";
 
     /** For a peer that runs chaincode as a service only. */
     public ChaincodeSettings(
@@ -45,27 +50,30 @@ public record ChaincodeSettings(
                 LaunchSettings.servicesOnly());
     }
 
-    ChaincodeSettings withLaunch(LaunchSettings other) {
-        return new ChaincodeSettings(
-                executeTimeout, startTimeout, queryResults, requiredCopies, copies, checksTime, other);
-    }
-
-    /** Those of Fabric's sample configuration, except that nothing is built or launched. */
+    /** Returns the defaults, with which nothing is built or launched. */
     public static ChaincodeSettings defaults() {
-        return new ChaincodeSettings(Duration.ofSeconds(30), Duration.ofSeconds(300), 100_000, 0, 1, false);
+        return of(SettingValues.DEFAULTS, LaunchSettings.servicesOnly());
     }
 
-    static ChaincodeSettings read(Settings settings) {
-        ChaincodeSettings standard = defaults();
-        Duration start = settings.duration("chaincode.startuptimeout", standard.startTimeout());
+    static ChaincodeSettings of(SettingValues values, LaunchSettings launch) {
+        Duration start = values.get(ChaincodeKeys.STARTUP_TIMEOUT);
         return new ChaincodeSettings(
-                settings.duration("chaincode.executetimeout", standard.executeTimeout()),
+                values.get(ChaincodeKeys.EXECUTE_TIMEOUT),
                 start.compareTo(LEAST_START) < 0 ? LEAST_START : start,
-                settings.number("ledger.state.totalQueryLimit", standard.queryResults(), 1),
-                settings.number(DISSEMINATION + "requiredPeerCount", standard.requiredCopies(), 0),
-                settings.number(DISSEMINATION + "maxPeerCount", standard.copies(), 0),
-                settings.list("peer.handlers.authFilters").stream()
-                        .anyMatch(filter -> filter.contains("TimeWindowCheck")),
-                new LaunchReader(settings).read());
+                values.get(LedgerKeys.TOTAL_QUERY_LIMIT),
+                values.get(PrivateDataKeys.REQUIRED_PEER_COUNT),
+                values.get(PrivateDataKeys.MAX_PEER_COUNT),
+                values.get(ServiceKeys.AUTH_FILTERS).stream().anyMatch(filter -> filter.contains(TIME_FILTER)),
+                launch);
+    }
+
+    SettingValues values() {
+        return SettingValues.DEFAULTS
+                .with(ChaincodeKeys.EXECUTE_TIMEOUT, executeTimeout)
+                .with(ChaincodeKeys.STARTUP_TIMEOUT, startTimeout)
+                .with(LedgerKeys.TOTAL_QUERY_LIMIT, queryResults)
+                .with(PrivateDataKeys.REQUIRED_PEER_COUNT, requiredCopies)
+                .with(PrivateDataKeys.MAX_PEER_COUNT, copies)
+                .with(ServiceKeys.AUTH_FILTERS, checksTime ? List.of(TIME_FILTER) : List.of());
     }
 }

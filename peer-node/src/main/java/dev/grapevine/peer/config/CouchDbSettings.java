@@ -1,7 +1,7 @@
 package dev.grapevine.peer.config;
 
-import dev.grapevine.ledger.index.QuerySettings;
-import dev.grapevine.node.config.Settings;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.SettingValues;
 
 /**
  * The keys below {@code ledger.state.couchDBConfig} that show in endorsements. They count only with {@code stateDatabase: CouchDB}.
@@ -10,16 +10,11 @@ import dev.grapevine.node.config.Settings;
  * @param cacheSize the megabytes of a Go peer's state cache
  */
 public record CouchDbSettings(int internalQueryLimit, int cacheSize) {
-    private static final String PREFIX = "ledger.state.couchDBConfig.";
-
-    /** Those of Fabric's sample configuration. */
     public static CouchDbSettings defaults() {
-        return new CouchDbSettings(QuerySettings.DEFAULT_BATCH_SIZE, QuerySettings.DEFAULT_CACHE_MEGABYTES);
+        return of(SettingValues.DEFAULTS);
     }
 
-    static CouchDbSettings read(Settings settings) {
-        return new CouchDbSettings(
-                settings.number(PREFIX + "internalQueryLimit", defaults().internalQueryLimit(), 1),
-                settings.number(PREFIX + "cacheSize", defaults().cacheSize(), 0));
+    static CouchDbSettings of(SettingValues values) {
+        return new CouchDbSettings(values.get(LedgerKeys.INTERNAL_QUERY_LIMIT), values.get(LedgerKeys.CACHE_SIZE));
     }
 }

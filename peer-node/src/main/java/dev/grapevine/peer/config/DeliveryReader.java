@@ -5,6 +5,7 @@ import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.YamlTree;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.state.deliver.AddressOverride;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.io.UncheckedIOException;
@@ -17,38 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code peer.deliveryclient}: how blocks are fetched from the ordering service. */
 record DeliveryReader(Settings settings) {
-    private static final String CLIENT = "peer.deliveryclient.";
-    private static final String CLUSTER = "cluster";
-    private static final String OVERRIDES = CLIENT + "addressOverrides";
-
-    DeliverConfig read() {
-        DeliverConfig fabric = DeliverConfig.defaults();
-        return settings.checked(
-                () -> new DeliverConfig(
-                        settings.duration(CLIENT + "reconnectTotalTimeThreshold", fabric.reconnectTotalTimeThreshold()),
-                        settings.duration(CLIENT + "reConnectBackoffThreshold", fabric.reconnectBackoffThreshold()),
-                        settings.duration(CLIENT + "minimalReconnectInterval", fabric.minimalReconnectInterval()),
-                        settings.duration(CLIENT + "connTimeout", fabric.connTimeout()),
-                        settings.duration("peer.keepalive.deliveryClient.interval", fabric.keepaliveInterval()),
-                        settings.duration("peer.keepalive.deliveryClient.timeout", fabric.keepaliveTimeout()),
-                        settings.flag(CLIENT + "blockGossipEnabled", fabric.blockGossipEnabled()),
-                        overrides(),
-                        settings.duration(CLIENT + "blockCensorshipTimeoutKey", fabric.blockCensorshipTimeout()),
-                        comparing()),
-                () -> fabric);
-    }
-
-    private boolean comparing() {
-        String key = CLIENT + "policy";
-        String policy = settings.word(key, CLUSTER);
-        if (!policy.equals(CLUSTER) && !policy.equals("simple")) {
-            settings.tolerate(key, policy, "it must be cluster or simple", CLUSTER);
-        }
-        return !policy.equals("simple");
+    DeliverConfig over(DeliverConfig current) {
+        return new DeliverConfig(
+                settings.over(current.values()),
+                settings.changes(DeliveryKeys.ADDRESS_OVERRIDES) ? overrides() : current.addressOverrides());
     }
 
     private List<AddressOverride> overrides() {
-        Object value = settings.raw(OVERRIDES).orElse(List.of());
+        Object value = settings.get(DeliveryKeys.ADDRESS_OVERRIDES);
         try {
             return YamlTree.asList(value).stream()
                     .flatMap(item -> override(item).stream())
@@ -59,7 +36,10 @@ record DeliveryReader(Settings settings) {
     }
 
     private List<AddressOverride> wrong(Object value) {
-        settings.fault(OVERRIDES, value, "it must be a list of {from: host:port, to: host:port, caCertsFile: file}");
+        settings.fault(
+                DeliveryKeys.ADDRESS_OVERRIDES,
+                value,
+                "it must be a list of {from: host:port, to: host:port, caCertsFile: file}");
         return List.of();
     }
 
@@ -86,7 +66,7 @@ record DeliveryReader(Settings settings) {
     }
 
     private Optional<AddressOverride> skip(Object item, String reason) {
-        settings.warn(OVERRIDES + " has the entry " + item + ", which is ignored: " + reason);
+        settings.warn(DeliveryKeys.ADDRESS_OVERRIDES + " has the entry " + item + ", which is ignored: " + reason);
         return Optional.empty();
     }
 

@@ -1,107 +1,124 @@
 package dev.grapevine.peer.config;
 
 import dev.grapevine.docker.DockerSettings;
-import dev.grapevine.node.config.Settings;
+import dev.grapevine.node.config.YamlTree;
+import dev.grapevine.proto.settings.DockerKeys;
+import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.PeerKeys;
+import dev.grapevine.proto.settings.ValueSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** Reads {@code vm} and the keys of {@code chaincode} that concern containers. */
-record DockerReader(Settings settings) {
-    private static final String ENDPOINT = "vm.endpoint";
-    private static final String TLS = "vm.docker.tls.";
-    private static final String HOST = "vm.docker.hostConfig.";
-    private static final String LOGGING = "chaincode.logging.";
-
-    /** The keys of the engine's HostConfig that a Go peer passes on. */
-    private static final List<String> TEXTS =
-            List.of("NetworkMode", "IpcMode", "PidMode", "UTSMode", "CgroupParent", "CpusetCpus", "CpusetMems");
-
-    private static final List<String> LISTS =
-            List.of("CapAdd", "CapDrop", "Dns", "DnsSearch", "ExtraHosts", "SecurityOpt");
-    private static final List<String> NUMBERS =
-            List.of("Memory", "MemorySwap", "MemorySwappiness", "CpuShares", "CpuPeriod", "CpuQuota", "BlkioWeight");
-    private static final List<String> FLAGS = List.of("ReadonlyRootfs", "OomKillDisable");
-
+/**
+ * Converts the keys of Docker to the names and types of the engine's API.
+ *
+ * @param changed selects the keys that replace current settings
+ */
+record DockerReader(ValueSource values, Predicate<Key<?>> changed) {
+    private static final String HOST_CONFIG = "vm.docker.hostConfig.";
+    private static final String LOG_CONFIG = "LogConfig";
     private static final Set<String> LEVELS = Set.of("debug", "info", "warn", "error", "dpanic", "panic", "fatal");
 
-    /** Empty if Docker is switched off, which an empty variable does whatever the file says. */
-    Optional<DockerSettings> read() {
-        DockerSettings docker = new DockerSettings(
-                settings.isEmptied(ENDPOINT) ? "" : settings.text(ENDPOINT, ""),
-                tls(),
-                settings.text("peer.networkId", ""),
-                settings.text("peer.id", ""),
-                images(),
-                hostConfig(),
-                List.of(
-                        "CORE_CHAINCODE_LOGGING_LEVEL=" + level("level"),
-                        "CORE_CHAINCODE_LOGGING_SHIM=" + level("shim"),
-                        "CORE_CHAINCODE_LOGGING_FORMAT=" + settings.text(LOGGING + "format", "")),
-                settings.flag("vm.docker.attachStdout", false));
-        return docker.endpoint().isEmpty() ? Optional.empty() : Optional.of(docker);
+    static DockerSettings read(ValueSource values) {
+        DockerSettings empty = new DockerSettings(
+                "", Optional.empty(), "", "", DockerSettings.Images.defaults(), Map.of(), List.of(), false);
+        return new DockerReader(values, key -> true).over(empty);
     }
 
-    private Optional<DockerSettings.Tls> tls() {
-        DockerSettings.Tls files = new DockerSettings.Tls(
-                settings.path(TLS + "ca.file"), settings.path(TLS + "cert.file"), settings.path(TLS + "key.file"));
-        return settings.flag(TLS + "enabled", false) ? Optional.of(files) : Optional.empty();
+    DockerSettings over(DockerSettings current) {
+        return new DockerSettings(
+                getOrKeep(DockerKeys.ENDPOINT, current.endpoint()),
+                tls(current.tls()),
+                name(PeerKeys.NETWORK_ID, current.networkId()),
+                name(PeerKeys.ID, current.peerId()),
+                images(current.images()),
+                hostConfig(current.hostConfig()),
+                environment(current.environment()),
+                getOrKeep(DockerKeys.ATTACH_STDOUT, current.attachStdout()));
     }
 
-    private DockerSettings.Images images() {
-        DockerSettings.Images fabric = DockerSettings.Images.defaults();
-        return new DockerSettings.Images(
-                settings.text("chaincode.builder", fabric.goBuilder()),
-                settings.text("chaincode.golang.runtime", fabric.goRuntime()),
-                settings.text("chaincode.java.runtime", fabric.javaRuntime()),
-                settings.text("chaincode.node.runtime", fabric.nodeRuntime()),
-                settings.flag("chaincode.golang.dynamicLink", fabric.dynamicLink()),
-                settings.flag("chaincode.pull", fabric.pull()));
+    private <T> T getOrKeep(Key<T> key, T current) {
+        return changed.test(key) ? values.get(key) : current;
     }
 
-    private Map<String, Object> hostConfig() {
-        Map<String, Object> config = new HashMap<>(Map.of("NetworkMode", "host", "MemorySwappiness", 0L));
-        for (String name : TEXTS) {
-            text(name).ifPresent(text -> config.put(name, text));
+    /** The default of a display name is not part of the names of images and containers. */
+    private String name(Key<String> key, String current) {
+        return changed.test(key) ? values.find(key).orElse("") : current;
+    }
+
+    private Optional<DockerSettings.Tls> tls(Optional<DockerSettings.Tls> current) {
+        if (!getOrKeep(DockerKeys.TLS_ENABLED, current.isPresent())) {
+            return Optional.empty();
         }
-        for (String name : LISTS) {
-            List<String> values = settings.list(HOST + name);
-            if (!values.isEmpty()) {
-                config.put(name, values);
+        DockerSettings.Tls files = current.orElseGet(() -> new DockerSettings.Tls(
+                values.get(DockerKeys.TLS_CA_FILE),
+                values.get(DockerKeys.TLS_CERT_FILE),
+                values.get(DockerKeys.TLS_KEY_FILE)));
+        return Optional.of(new DockerSettings.Tls(
+                getOrKeep(DockerKeys.TLS_CA_FILE, files.ca()),
+                getOrKeep(DockerKeys.TLS_CERT_FILE, files.certificate()),
+                getOrKeep(DockerKeys.TLS_KEY_FILE, files.key())));
+    }
+
+    private DockerSettings.Images images(DockerSettings.Images current) {
+        return new DockerSettings.Images(
+                getOrKeep(DockerKeys.BUILDER, current.goBuilder()),
+                getOrKeep(DockerKeys.GOLANG_RUNTIME, current.goRuntime()),
+                getOrKeep(DockerKeys.JAVA_RUNTIME, current.javaRuntime()),
+                getOrKeep(DockerKeys.NODE_RUNTIME, current.nodeRuntime()),
+                getOrKeep(DockerKeys.GOLANG_DYNAMIC_LINK, current.dynamicLink()),
+                getOrKeep(DockerKeys.PULL, current.pull()));
+    }
+
+    /** Passes on each declared key below {@code hostConfig} that has a value or a default. */
+    private Map<String, Object> hostConfig(Map<String, Object> current) {
+        Map<String, Object> config = new HashMap<>(current);
+        for (Key<?> key : DockerKeys.SECTION.keys()) {
+            String field = key.name().replace(HOST_CONFIG, "");
+            if (!field.contains(".") && changed.test(key)) {
+                boolean isSet = values.find(key)
+                        .filter(value -> !value.equals(List.of()))
+                        .isPresent();
+                config.compute(field, (same, old) -> isSet || key.defaultText().isPresent() ? values.get(key) : null);
             }
         }
-        for (String name : NUMBERS) {
-            text(name).ifPresent(text -> config.put(name, number(name, text)));
-        }
-        FLAGS.forEach(name -> config.put(name, settings.flag(HOST + name, false)));
-        config.put(
-                "LogConfig",
-                Map.of("Type", text("LogConfig.Type").orElse(""), "Config", settings.below(HOST + "LogConfig.Config")));
+        putLogField(config, "Type", DockerKeys.LOG_CONFIG_TYPE);
+        putLogField(config, "Config", DockerKeys.LOG_CONFIG_CONFIG);
         return config;
     }
 
-    private Optional<String> text(String name) {
-        return Optional.of(settings.text(HOST + name, "")).filter(text -> !text.isEmpty());
-    }
-
-    /** Helm writes large numbers with an exponent, which a Go peer accepts. */
-    private long number(String name, String text) {
-        Optional<Long> number = Settings.wholeNumber(text);
-        if (number.isEmpty()) {
-            settings.tolerate(HOST + name, text, "it must be a whole number without a unit", 0);
+    private void putLogField(Map<String, Object> config, String field, Key<?> key) {
+        if (changed.test(key)) {
+            Map<Object, Object> log = new HashMap<>(config.get(LOG_CONFIG) instanceof Map<?, ?> old ? old : Map.of());
+            log.put(field, values.get(key));
+            config.put(LOG_CONFIG, Map.copyOf(log));
         }
-        return number.orElse(0L);
     }
 
-    /** A level by the name that Fabric's logger gives it. */
-    private String level(String key) {
-        String level = settings.word(LOGGING + key, "info");
+    private List<String> environment(List<String> current) {
+        List<String> variables = new ArrayList<>(current);
+        for (Key<String> key : List.of(DockerKeys.LOGGING_LEVEL, DockerKeys.LOGGING_SHIM, DockerKeys.LOGGING_FORMAT)) {
+            if (changed.test(key)) {
+                String prefix = YamlTree.environmentName(key.name()) + "=";
+                variables.removeIf(variable -> variable.startsWith(prefix));
+                variables.add(prefix + (key.equals(DockerKeys.LOGGING_FORMAT) ? values.get(key) : level(key)));
+            }
+        }
+        return variables;
+    }
+
+    /** Returns a level by the name that Fabric's logger gives it. */
+    private String level(Key<String> key) {
+        String level = values.get(key);
         return switch (level) {
             case "warning" -> "warn";
             case "critical" -> "error";
-            default -> LEVELS.contains(level) ? level : "info";
+            default -> LEVELS.contains(level) ? level : key.defaultValue();
         };
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.peer.config;
 
-import dev.grapevine.node.config.Settings;
+import dev.grapevine.proto.settings.ServiceKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 
 /**
@@ -18,20 +19,16 @@ public record GatewaySettings(
         Duration broadcastTimeout,
         Duration dialTimeout,
         int concurrency) {
-    private static final String GATEWAY = "peer.gateway.";
-
-    /** Fabric's defaults. */
     public static GatewaySettings defaults() {
-        return new GatewaySettings(true, Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(30), 500);
+        return of(SettingValues.DEFAULTS);
     }
 
-    static GatewaySettings read(Settings settings) {
-        GatewaySettings fabric = defaults();
+    static GatewaySettings of(SettingValues values) {
         return new GatewaySettings(
-                settings.flag(GATEWAY + "enabled", fabric.enabled),
-                settings.duration(GATEWAY + "endorsementTimeout", fabric.endorsementTimeout),
-                settings.duration(GATEWAY + "broadcastTimeout", fabric.broadcastTimeout),
-                settings.duration(GATEWAY + "dialTimeout", fabric.dialTimeout),
-                settings.limit("peer.limits.concurrency.gatewayService", fabric.concurrency));
+                values.get(ServiceKeys.GATEWAY_ENABLED),
+                values.get(ServiceKeys.GATEWAY_ENDORSEMENT_TIMEOUT),
+                values.get(ServiceKeys.GATEWAY_BROADCAST_TIMEOUT),
+                values.get(ServiceKeys.GATEWAY_DIAL_TIMEOUT),
+                values.get(ServiceKeys.CONCURRENCY_GATEWAY_SERVICE));
     }
 }

@@ -1,10 +1,11 @@
 package dev.grapevine.peer.config;
 
-import static java.util.Map.entry;
-
 import dev.grapevine.node.config.ConfigurationException;
+import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.YamlTree;
+import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.LedgerKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,26 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** A {@code core.yaml} and its environment, with the meaning that a Go peer gives them. */
 public record GoPeerSettings(Settings settings) {
-    /** The value of each absent key whose default differs from Grapevine's. */
-    static final Map<String, String> DEFAULTS = Map.ofEntries(
-            entry("peer.tls.enabled", "false"),
-            entry("peer.discovery.enabled", "false"),
-            entry("peer.limits.concurrency.endorserService", "0"),
-            entry("peer.limits.concurrency.deliverService", "0"),
-            entry("peer.limits.concurrency.gatewayService", "0"),
-            entry("peer.gossip.pvtData.reconciliationEnabled", "false"),
-            entry("chaincode.startuptimeout", "5s"),
-            // Fabric has zero. Either value gives way to chaincode.executetimeout, but zero would select our default.
-            entry("chaincode.installTimeout", "1s"),
-            entry("ledger.state.totalQueryLimit", "10000"),
-            entry("ledger.state.couchDBConfig.cacheSize", "0"),
-            entry("ledger.pvtdataStore.purgedKeyAuditLogging", "true"));
-
-    private static final String DATABASE = "ledger.state.stateDatabase";
+    private static final String DATABASE = LedgerKeys.STATE_DATABASE.name();
     private static final String HANDLERS = "peer.handlers.";
     private static final Set<String> BUILT_IN_HANDLERS = Set.of(
             "DefaultAuth",
@@ -50,12 +37,13 @@ public record GoPeerSettings(Settings settings) {
             throws IOException, ConfigurationException {
         Map<String, Object> values = YamlTree.read(file);
         Map<String, String> variables = new HashMap<>(environment);
-        DEFAULTS.forEach((key, value) -> {
-            if (values.putIfAbsent(key, value) == null) {
+        for (Key<?> key : KeyCatalogue.KEYS) {
+            Optional<String> byDefault = key.goPeerDefault();
+            if (byDefault.isPresent() && values.putIfAbsent(key.name(), byDefault.get()) == null) {
                 // An empty variable has no value of the file to override, so it needs no warning.
-                variables.remove(YamlTree.environmentName(key), "");
+                variables.remove(YamlTree.environmentName(key.name()), "");
             }
-        });
+        }
         Settings settings = new Settings(values, variables, file);
         settings.standInForGoPeer();
         String database = settings.text(DATABASE, "");

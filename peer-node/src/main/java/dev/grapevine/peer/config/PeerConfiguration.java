@@ -1,35 +1,34 @@
 package dev.grapevine.peer.config;
 
 import dev.grapevine.node.config.NodeConfiguration;
+import dev.grapevine.node.config.OperationsSettings;
 import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.List;
 
 /**
- * The configuration of a peer.
+ * A parsed {@code core.yaml}. {@link CoreYaml} creates it, and {@code PeerOptions.of} loads the files that it names.
  *
- * @param ignoredKeys keys that were set and belong to parts this peer does not have
- * @param unknownKeys keys that were set and that Fabric does not know either
- * @param warmsUp whether the command warms up the peer's code after the start. An embedded peer never does that
+ * @param settings the settings of gossip and replication
+ * @param ignoredKeys the keys that are set but have no effect on this peer
+ * @param unknownKeys the keys and variables that are set but that Fabric does not know either
  */
+@PublicApi
 public record PeerConfiguration(
-        NodeConfiguration node,
+        @Internal NodeConfiguration node,
         PeerSettings settings,
-        ServiceSettings services,
+        @Internal ServiceSettings services,
         List<String> ignoredKeys,
-        List<String> unknownKeys,
-        boolean warmsUp) {
+        List<String> unknownKeys) {
+    @Internal
     public PeerConfiguration {
         ignoredKeys = List.copyOf(ignoredKeys);
         unknownKeys = List.copyOf(unknownKeys);
     }
 
-    /** Creates a configuration without a warm-up. */
-    public PeerConfiguration(
-            NodeConfiguration node,
-            PeerSettings settings,
-            ServiceSettings services,
-            List<String> ignoredKeys,
-            List<String> unknownKeys) {
-        this(node, settings, services, ignoredKeys, unknownKeys, false);
+    /** Returns the keys below {@code operations} and {@code metrics}, which {@code NodeOperations.start} takes. */
+    public OperationsSettings operations() {
+        return node.operations();
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.peer.config;
 
-import dev.grapevine.node.config.Settings;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -21,8 +22,8 @@ public record RetentionSettings(int blocks, Optional<Path> archive) {
         }
     }
 
-    static RetentionSettings read(Settings settings) {
+    static RetentionSettings of(SettingValues values) {
         return new RetentionSettings(
-                settings.number("ledger.retention.blocks", 0, 0), settings.path("ledger.retention.archiveDir"));
+                values.get(LedgerKeys.RETENTION_BLOCKS), values.get(LedgerKeys.RETENTION_ARCHIVE_DIR));
     }
 }

@@ -2,75 +2,24 @@ package dev.grapevine.peer.config;
 
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.node.config.Settings;
+import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.ServiceKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The settings of the services for clients.
+ * The settings of a peer's ledger, chaincode and services. A new key needs nothing here, because {@link #get} reads it.
+ * The other accessors and the long constructors are those of earlier releases.
  *
- * @param authenticationTimeWindow how far a client's clock may be off ({@code peer.authentication.timewindow})
- * @param endorserConcurrency calls of ProcessProposal under way at once ({@code peer.limits.concurrency.endorserService})
- * @param deliverConcurrency Deliver streams open at once ({@code peer.limits.concurrency.deliverService})
- * @param gateway of the gateway for applications
- * @param discoveryEnabled whether service discovery answers ({@code peer.discovery.enabled})
- * @param orgMembersAllowedAccess whether it answers plain members about local peers, not only admins
- *     ({@code peer.discovery.orgMembersAllowedAccess})
- * @param stateDatabase the database of the channel's Go peers, on which some verdicts depend ({@code ledger.state.stateDatabase})
- * @param snapshots where snapshots of ledgers go, if not into the folder {@code snapshots} beside the ledgers
- *     ({@code ledger.snapshots.rootDir})
- * @param chaincode of chaincodes that run here
- * @param trustsGoPeer whether a takeover uses the Go peer's validation codes for all blocks ({@code ledger.takeover.trustValidationCodes})
+ * @param values the values of all keys, without the changes that {@code PeerOptions.withSettings} has made
+ * @param launch how chaincode may be built and launched
  */
-public record ServiceSettings(
-        Duration authenticationTimeWindow,
-        int endorserConcurrency,
-        int deliverConcurrency,
-        GatewaySettings gateway,
-        boolean discoveryEnabled,
-        boolean orgMembersAllowedAccess,
-        StateDatabase stateDatabase,
-        Optional<Path> snapshots,
-        ChaincodeSettings chaincode,
-        CouchDbSettings couchDb,
-        BackupSettings backups,
-        RetentionSettings retention,
-        boolean trustsGoPeer,
-        VerificationSettings verification) {
-    /** For a peer that verifies its ledgers on the default schedule. */
-    public ServiceSettings(
-            Duration authenticationTimeWindow,
-            int endorserConcurrency,
-            int deliverConcurrency,
-            GatewaySettings gateway,
-            boolean discoveryEnabled,
-            boolean orgMembersAllowedAccess,
-            StateDatabase stateDatabase,
-            Optional<Path> snapshots,
-            ChaincodeSettings chaincode,
-            CouchDbSettings couchDb,
-            BackupSettings backups,
-            RetentionSettings retention,
-            boolean trustsGoPeer) {
-        this(
-                authenticationTimeWindow,
-                endorserConcurrency,
-                deliverConcurrency,
-                gateway,
-                discoveryEnabled,
-                orgMembersAllowedAccess,
-                stateDatabase,
-                snapshots,
-                chaincode,
-                couchDb,
-                backups,
-                retention,
-                trustsGoPeer,
-                VerificationSettings.defaults());
-    }
+public record ServiceSettings(SettingValues values, LaunchSettings launch) {
+    private static final String COUCHDB = "CouchDB";
 
-    /** For a peer that validates a replaced Go peer's blocks again. */
     public ServiceSettings(
             Duration authenticationTimeWindow,
             int endorserConcurrency,
@@ -85,19 +34,27 @@ public record ServiceSettings(
             BackupSettings backups,
             RetentionSettings retention) {
         this(
-                authenticationTimeWindow,
-                endorserConcurrency,
-                deliverConcurrency,
-                gateway,
-                discoveryEnabled,
-                orgMembersAllowedAccess,
-                stateDatabase,
-                snapshots,
-                chaincode,
-                couchDb,
-                backups,
-                retention,
-                false);
+                chaincode
+                        .values()
+                        .with(ServiceKeys.AUTHENTICATION_TIMEWINDOW, authenticationTimeWindow)
+                        .with(ServiceKeys.CONCURRENCY_ENDORSER_SERVICE, endorserConcurrency)
+                        .with(ServiceKeys.CONCURRENCY_DELIVER_SERVICE, deliverConcurrency)
+                        .with(ServiceKeys.DISCOVERY_ENABLED, discoveryEnabled)
+                        .with(ServiceKeys.DISCOVERY_ORG_MEMBERS_ALLOWED_ACCESS, orgMembersAllowedAccess)
+                        .with(LedgerKeys.SNAPSHOTS_ROOT_DIR, snapshots)
+                        .with(ServiceKeys.GATEWAY_ENABLED, gateway.enabled())
+                        .with(ServiceKeys.GATEWAY_ENDORSEMENT_TIMEOUT, gateway.endorsementTimeout())
+                        .with(ServiceKeys.GATEWAY_BROADCAST_TIMEOUT, gateway.broadcastTimeout())
+                        .with(ServiceKeys.GATEWAY_DIAL_TIMEOUT, gateway.dialTimeout())
+                        .with(ServiceKeys.CONCURRENCY_GATEWAY_SERVICE, gateway.concurrency())
+                        .with(LedgerKeys.STATE_DATABASE, nameOf(stateDatabase))
+                        .with(LedgerKeys.INTERNAL_QUERY_LIMIT, couchDb.internalQueryLimit())
+                        .with(LedgerKeys.CACHE_SIZE, couchDb.cacheSize())
+                        .with(LedgerKeys.BACKUPS_ROOT_DIR, backups.directory())
+                        .with(LedgerKeys.BACKUPS_KEEP, backups.keep())
+                        .with(LedgerKeys.RETENTION_BLOCKS, retention.blocks())
+                        .with(LedgerKeys.RETENTION_ARCHIVE_DIR, retention.archive()),
+                chaincode.launch());
     }
 
     /** For a peer that keeps all blocks and has the default settings for backups. */
@@ -151,97 +108,79 @@ public record ServiceSettings(
                 CouchDbSettings.defaults());
     }
 
-    /** Fabric's defaults. */
     public static ServiceSettings defaults() {
-        return new ServiceSettings(
-                Duration.ofMinutes(15),
-                2500,
-                2500,
-                GatewaySettings.defaults(),
-                true,
-                false,
-                StateDatabase.LEVELDB,
-                Optional.empty(),
-                ChaincodeSettings.defaults());
+        return new ServiceSettings(SettingValues.DEFAULTS, LaunchSettings.servicesOnly());
     }
 
-    /** The same for channels whose Go peers have another database. */
+    public <T> T get(Key<T> key) {
+        return values.get(key);
+    }
+
+    public <T> ServiceSettings with(Key<T> key, T value) {
+        return new ServiceSettings(values.with(key, value), launch);
+    }
+
+    public Duration authenticationTimeWindow() {
+        return get(ServiceKeys.AUTHENTICATION_TIMEWINDOW);
+    }
+
+    public int endorserConcurrency() {
+        return get(ServiceKeys.CONCURRENCY_ENDORSER_SERVICE);
+    }
+
+    public int deliverConcurrency() {
+        return get(ServiceKeys.CONCURRENCY_DELIVER_SERVICE);
+    }
+
+    public boolean discoveryEnabled() {
+        return get(ServiceKeys.DISCOVERY_ENABLED);
+    }
+
+    public boolean orgMembersAllowedAccess() {
+        return get(ServiceKeys.DISCOVERY_ORG_MEMBERS_ALLOWED_ACCESS);
+    }
+
+    public Optional<Path> snapshots() {
+        return get(LedgerKeys.SNAPSHOTS_ROOT_DIR);
+    }
+
+    public GatewaySettings gateway() {
+        return GatewaySettings.of(values);
+    }
+
+    public CouchDbSettings couchDb() {
+        return CouchDbSettings.of(values);
+    }
+
+    public BackupSettings backups() {
+        return BackupSettings.of(values);
+    }
+
+    public RetentionSettings retention() {
+        return RetentionSettings.of(values);
+    }
+
+    public ChaincodeSettings chaincode() {
+        return ChaincodeSettings.of(values, launch);
+    }
+
+    public StateDatabase stateDatabase() {
+        return get(LedgerKeys.STATE_DATABASE).equalsIgnoreCase(COUCHDB) ? StateDatabase.COUCHDB : StateDatabase.LEVELDB;
+    }
+
     public ServiceSettings withStateDatabase(StateDatabase database) {
-        return new ServiceSettings(
-                authenticationTimeWindow,
-                endorserConcurrency,
-                deliverConcurrency,
-                gateway,
-                discoveryEnabled,
-                orgMembersAllowedAccess,
-                database,
-                snapshots,
-                chaincode,
-                couchDb,
-                backups,
-                retention,
-                trustsGoPeer,
-                verification);
+        return with(LedgerKeys.STATE_DATABASE, nameOf(database));
     }
 
-    /** The same for a peer that builds and launches chaincode in the given ways. */
-    public ServiceSettings withLaunch(LaunchSettings launch) {
-        return new ServiceSettings(
-                authenticationTimeWindow,
-                endorserConcurrency,
-                deliverConcurrency,
-                gateway,
-                discoveryEnabled,
-                orgMembersAllowedAccess,
-                stateDatabase,
-                snapshots,
-                chaincode.withLaunch(launch),
-                couchDb,
-                backups,
-                retention,
-                trustsGoPeer,
-                verification);
+    public ServiceSettings withLaunch(LaunchSettings changed) {
+        return new ServiceSettings(values, changed);
     }
 
-    /** The same for a peer that prunes old blocks. */
     public ServiceSettings withRetention(RetentionSettings kept) {
-        return new ServiceSettings(
-                authenticationTimeWindow,
-                endorserConcurrency,
-                deliverConcurrency,
-                gateway,
-                discoveryEnabled,
-                orgMembersAllowedAccess,
-                stateDatabase,
-                snapshots,
-                chaincode,
-                couchDb,
-                backups,
-                kept,
-                trustsGoPeer,
-                verification);
+        return with(LedgerKeys.RETENTION_BLOCKS, kept.blocks()).with(LedgerKeys.RETENTION_ARCHIVE_DIR, kept.archive());
     }
 
-    static ServiceSettings read(Settings settings) {
-        return new ServiceSettings(
-                settings.duration("peer.authentication.timewindow", Duration.ofMinutes(15)),
-                settings.limit("peer.limits.concurrency.endorserService", 2500),
-                settings.limit("peer.limits.concurrency.deliverService", 2500),
-                GatewaySettings.read(settings),
-                settings.flag("peer.discovery.enabled", true),
-                settings.flag("peer.discovery.orgMembersAllowedAccess", false),
-                database(settings),
-                settings.path("ledger.snapshots.rootDir"),
-                ChaincodeSettings.read(settings),
-                CouchDbSettings.read(settings),
-                BackupSettings.read(settings),
-                RetentionSettings.read(settings),
-                settings.flag("ledger.takeover.trustValidationCodes", false),
-                VerificationSettings.read(settings));
-    }
-
-    private static StateDatabase database(Settings settings) {
-        String name = settings.text("ledger.state.stateDatabase", "goleveldb");
-        return name.equalsIgnoreCase("CouchDB") ? StateDatabase.COUCHDB : StateDatabase.LEVELDB;
+    private static String nameOf(StateDatabase database) {
+        return database == StateDatabase.COUCHDB ? COUCHDB : "goleveldb";
     }
 }

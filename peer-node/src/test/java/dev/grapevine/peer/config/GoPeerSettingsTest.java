@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.YamlTree;
+import dev.grapevine.proto.settings.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,14 +59,11 @@ class GoPeerSettingsTest {
     }
 
     @Test
-    void theManualNamesEveryDefaultThatDiffers() throws Exception {
-        String manual = Files.readString(Path.of("../docs/configuration.md"));
-
-        assertThat(manual.substring(0, manual.indexOf("## Keys"))).contains(GoPeerSettings.DEFAULTS.keySet());
-        assertThat(KeyCatalogue.load().entries())
-                .filteredOn(key -> GoPeerSettings.DEFAULTS.containsKey(key.name()))
-                .hasSize(GoPeerSettings.DEFAULTS.size())
-                .allMatch(key -> key.treatment() == KeyCatalogue.Treatment.DIFFERENT);
+    void everyKeyWithAnotherDefaultIsMarkedAsDifferent() {
+        assertThat(KeyCatalogue.KEYS)
+                .filteredOn(key -> key.goPeerDefault().isPresent())
+                .isNotEmpty()
+                .allMatch(key -> key.treatment() == Key.Treatment.DIFFERENT);
     }
 
     @Test

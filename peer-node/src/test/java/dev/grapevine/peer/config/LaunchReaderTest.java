@@ -43,7 +43,7 @@ class LaunchReaderTest {
 
     private LaunchSettings read(Map<String, String> environment) throws IOException, ConfigurationException {
         Settings settings = Settings.read(Files.writeString(directory.resolve("core.yaml"), FILE), environment);
-        LaunchSettings launch = new LaunchReader(settings).read();
+        LaunchSettings launch = new LaunchReader(settings).over(LaunchSettings.servicesOnly());
         settings.requireNoFaults();
         return launch;
     }

@@ -1,23 +1,27 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.state.OrdererEndpoint;
 import java.util.List;
 
 /**
- * Replaces an ordering node's address and trust where the channel configuration's do not hold from here
- * ({@code peer.deliveryclient.addressOverrides}).
+ * An entry of {@code peer.deliveryclient.addressOverrides}, which replaces an orderer's address and TLS CAs.
  *
- * @param from {@code host:port} as in the channel configuration
- * @param to {@code host:port} to dial instead
- * @param tlsRoots PEM certificates to trust there, from {@code caCertsFile}
+ * @param from the {@code host:port} in the channel configuration
+ * @param to the {@code host:port} to dial instead
+ * @param tlsRoots the PEM certificates of the CAs to trust there
  */
+@PublicApi
 public record AddressOverride(String from, String to, List<ByteString> tlsRoots) {
+    @Internal
     public AddressOverride {
         tlsRoots = List.copyOf(tlsRoots);
     }
 
     /** The endpoints as they are to be dialled. */
+    @Internal
     public static List<OrdererEndpoint> apply(List<AddressOverride> overrides, List<OrdererEndpoint> endpoints) {
         return endpoints.stream().map(endpoint -> replace(overrides, endpoint)).toList();
     }

@@ -2,66 +2,112 @@ package dev.grapevine.state.deliver;
 
 import dev.grapevine.proto.Check;
 import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * How a peer pulls blocks from the ordering service. Keys are below {@code peer.deliveryclient} unless they say otherwise.
+ * The settings for pulling blocks from the ordering service.
  *
- * @param reconnectTotalTimeThreshold {@code reconnectTotalTimeThreshold}: time spent waiting between failed attempts, without
- *     a block in between, after which an elected leader lets another peer try
- * @param reconnectBackoffThreshold {@code peer.deliveryclient.reConnectBackoffThreshold}: longest wait between two attempts
- * @param minimalReconnectInterval {@code minimalReconnectInterval}: longest wait after the first failure; it grows by a fifth
- *     with each further one
- * @param connTimeout {@code connTimeout}: how long dialling an ordering node may take
- * @param keepaliveInterval {@code peer.keepalive.deliveryClient.interval}: silence after which the connection is probed
- * @param keepaliveTimeout {@code peer.keepalive.deliveryClient.timeout}: how long the answer to that probe may take
- * @param blockGossipEnabled {@code blockGossipEnabled}: whether blocks from the ordering service are pushed to other peers
- * @param addressOverrides {@code addressOverrides}
- * @param blockCensorshipTimeout longest time that the ordering node in use may be behind what is known
- *     to exist. Mostly it is left after {@code connTimeout}
- * @param comparing {@code policy}: whether headers of other ordering nodes are read under BFT ({@code cluster}), or not ({@code simple})
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ *
+ * @param addressOverrides the entries of {@code peer.deliveryclient.addressOverrides}
  */
-public record DeliverConfig(
-        Duration reconnectTotalTimeThreshold,
-        Duration reconnectBackoffThreshold,
-        Duration minimalReconnectInterval,
-        Duration connTimeout,
-        Duration keepaliveInterval,
-        Duration keepaliveTimeout,
-        boolean blockGossipEnabled,
-        List<AddressOverride> addressOverrides,
-        Duration blockCensorshipTimeout,
-        boolean comparing) {
-    /** @throws IllegalArgumentException naming the key whose value is wrong, and what would be right */
+@PublicApi
+public record DeliverConfig(@Internal SettingValues values, List<AddressOverride> addressOverrides) {
+
+    /** Checks the values, and throws an {@link IllegalArgumentException} that names an invalid key. */
+    @Internal
     public DeliverConfig {
-        Check.positive("peer.deliveryclient.reconnectTotalTimeThreshold", reconnectTotalTimeThreshold);
-        Check.positive("peer.deliveryclient.minimalReconnectInterval", minimalReconnectInterval);
-        Check.positive("peer.deliveryclient.connTimeout", connTimeout);
-        Check.positive("peer.keepalive.deliveryClient.interval", keepaliveInterval);
-        Check.positive("peer.keepalive.deliveryClient.timeout", keepaliveTimeout);
-        Check.positive("peer.deliveryclient.blockCensorshipTimeoutKey", blockCensorshipTimeout);
-        if (reconnectBackoffThreshold.compareTo(minimalReconnectInterval) < 0) {
+        Duration longest = values.get(DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD);
+        Duration shortest = values.get(DeliveryKeys.MINIMAL_RECONNECT_INTERVAL);
+        if (longest.compareTo(shortest) < 0) {
             throw Check.wrong(
-                    "peer.deliveryclient.reConnectBackoffThreshold",
-                    reconnectBackoffThreshold,
-                    "at least minimalReconnectInterval (" + GoDuration.text(minimalReconnectInterval) + ")");
+                    DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD.name(),
+                    longest,
+                    "at least minimalReconnectInterval (" + GoDuration.text(shortest) + ")");
         }
+        values = values.checked(DeliveryKeys.SECTION);
         addressOverrides = List.copyOf(addressOverrides);
     }
 
-    /** Fabric's: one hour, one hour, 100 ms, 3 s, 60 s, 20 s, gossip on, no overrides, 30 s, cluster. */
+    /** Sets the keys that earlier releases had. All other keys have their defaults. */
+    @Internal
+    public DeliverConfig(
+            Duration reconnectTotalTimeThreshold,
+            Duration reconnectBackoffThreshold,
+            Duration minimalReconnectInterval,
+            Duration connTimeout,
+            Duration keepaliveInterval,
+            Duration keepaliveTimeout,
+            boolean blockGossipEnabled,
+            List<AddressOverride> addressOverrides,
+            Duration blockCensorshipTimeout,
+            boolean comparing) {
+        this(
+                SettingValues.DEFAULTS
+                        .with(DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, reconnectTotalTimeThreshold)
+                        .with(DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD, reconnectBackoffThreshold)
+                        .with(DeliveryKeys.MINIMAL_RECONNECT_INTERVAL, minimalReconnectInterval)
+                        .with(DeliveryKeys.CONN_TIMEOUT, connTimeout)
+                        .with(DeliveryKeys.KEEPALIVE_INTERVAL, keepaliveInterval)
+                        .with(DeliveryKeys.KEEPALIVE_TIMEOUT, keepaliveTimeout)
+                        .with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, blockGossipEnabled)
+                        .with(DeliveryKeys.BLOCK_CENSORSHIP_TIMEOUT_KEY, blockCensorshipTimeout)
+                        .with(DeliveryKeys.POLICY, comparing ? "cluster" : "simple"),
+                addressOverrides);
+    }
+
+    /** Returns the settings in which every key has its default. */
     public static DeliverConfig defaults() {
-        return new DeliverConfig(
-                Duration.ofHours(1),
-                Duration.ofHours(1),
-                Duration.ofMillis(100),
-                Duration.ofSeconds(3),
-                Duration.ofSeconds(60),
-                Duration.ofSeconds(20),
-                true,
-                List.of(),
-                Duration.ofSeconds(30),
-                true);
+        return new DeliverConfig(SettingValues.DEFAULTS, List.of());
+    }
+
+    /** Returns {@code peer.deliveryclient.reconnectTotalTimeThreshold}. */
+    public Duration reconnectTotalTimeThreshold() {
+        return values.get(DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD);
+    }
+
+    /** Returns {@code peer.deliveryclient.reConnectBackoffThreshold}. */
+    public Duration reconnectBackoffThreshold() {
+        return values.get(DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD);
+    }
+
+    /** Returns {@code peer.deliveryclient.minimalReconnectInterval}. */
+    public Duration minimalReconnectInterval() {
+        return values.get(DeliveryKeys.MINIMAL_RECONNECT_INTERVAL);
+    }
+
+    /** Returns {@code peer.deliveryclient.connTimeout}. */
+    public Duration connTimeout() {
+        return values.get(DeliveryKeys.CONN_TIMEOUT);
+    }
+
+    /** Returns {@code peer.keepalive.deliveryClient.interval}. */
+    public Duration keepaliveInterval() {
+        return values.get(DeliveryKeys.KEEPALIVE_INTERVAL);
+    }
+
+    /** Returns {@code peer.keepalive.deliveryClient.timeout}. */
+    public Duration keepaliveTimeout() {
+        return values.get(DeliveryKeys.KEEPALIVE_TIMEOUT);
+    }
+
+    /** Returns {@code peer.deliveryclient.blockGossipEnabled}. */
+    public boolean blockGossipEnabled() {
+        return values.get(DeliveryKeys.BLOCK_GOSSIP_ENABLED);
+    }
+
+    /** Returns {@code peer.deliveryclient.blockCensorshipTimeoutKey}. */
+    public Duration blockCensorshipTimeout() {
+        return values.get(DeliveryKeys.BLOCK_CENSORSHIP_TIMEOUT_KEY);
+    }
+
+    /** Returns whether {@code peer.deliveryclient.policy} is {@code cluster}. */
+    public boolean comparing() {
+        return values.get(DeliveryKeys.POLICY).equals("cluster");
     }
 }

@@ -43,10 +43,10 @@ public record Invocation(
     /**
      * Settings that show in results.
      *
-     * @param queryResults most results of a query
+     * @param totalQueryLimit most results of a query
      * @param ownCollection where private data of this peer's organisation goes
      */
-    public record Limits(int queryResults, OwnCollection ownCollection) {}
+    public record Limits(int totalQueryLimit, OwnCollection ownCollection) {}
 
     String channelName() {
         return channel.channel().name();

@@ -65,7 +65,7 @@ final class StateQueries implements AutoCloseable {
         this.abandoned = abandoned;
         this.simulator = invocation.simulator();
         this.namespace = ByteString.copyFromUtf8(invocation.chaincode());
-        this.limit = invocation.limits().queryResults();
+        this.limit = invocation.limits().totalQueryLimit();
         this.memory = invocation.memory();
         this.collections = collections;
     }

@@ -4,17 +4,23 @@ import dev.grapevine.chaincode.builder.ExternalBuilder;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.chaincode.server.ServerSettings;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.ChaincodeKeys;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * How a peer may build and launch chaincode. A package goes to the first builder that accepts it, then to the built-in launcher for services,
- * and then to the further launchers.
+ * Describes how a peer may build and launch chaincode. A package is offered to the builders in order, then to the
+ * built-in launcher for services, and then to the other launchers. {@code PeerOptions.with} can set the same by key,
+ * such as {@code chaincode.externalBuilders} or {@code vm.endpoint} for Docker.
  *
  * @param installTimeout how long an installation waits for its build ({@code chaincode.installTimeout})
- * @param builders {@code chaincode.externalBuilders}
+ * @param server the server at which launched chaincode registers
+ * @param builders the entries of {@code chaincode.externalBuilders}
  * @param others further launchers, such as Docker
  */
+@PublicApi
 public record LaunchSettings(
         Duration installTimeout, ServerSettings server, List<ExternalBuilder> builders, List<LauncherFactory> others) {
     public LaunchSettings {
@@ -22,15 +28,22 @@ public record LaunchSettings(
         others = List.copyOf(others);
     }
 
-    /** Makes a launcher when the peer starts. It must not fail or wait because something that the launcher needs later is missing. */
+    /**
+     * Creates a launcher when the peer starts. Only Grapevine implements this interface. A factory must neither fail
+     * nor wait if something that its launcher needs later is missing.
+     */
     @FunctionalInterface
     public interface LauncherFactory {
+        @Internal
         Launcher create(LauncherContext context);
     }
 
-    /** The peer dials services, and neither starts a process nor opens a port. */
+    /** Returns settings with which the peer dials services, and neither starts a process nor opens a port. */
     public static LaunchSettings servicesOnly() {
         return new LaunchSettings(
-                Duration.ofMinutes(5), new ServerSettings("localhost", "", "", false), List.of(), List.of());
+                ChaincodeKeys.INSTALL_TIMEOUT.defaultValue(),
+                new ServerSettings("localhost", "", "", false),
+                List.of(),
+                List.of());
     }
 }

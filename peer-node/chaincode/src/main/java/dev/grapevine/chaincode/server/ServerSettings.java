@@ -1,26 +1,31 @@
 package dev.grapevine.chaincode.server;
 
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.ChaincodeKeys;
 import java.io.IOException;
 import java.util.Set;
 
 /**
- * Where the server for chaincode listens, and which address chaincodes are told. A mistake shows when the server is first needed, so that it
- * does not stop a peer that launches nothing.
+ * The addresses of the server at which launched chaincode registers. An invalid address is reported when the server is
+ * first needed, so it does not stop a peer that launches nothing.
  *
  * @param peerHost the host of {@code peer.address}
- * @param listenAddress {@code peer.chaincodeListenAddress}, or empty; port 0 takes a free port
- * @param address {@code peer.chaincodeAddress}, or empty
- * @param devMode whether chaincodes that the peer has not launched may register ({@code chaincode.mode})
+ * @param listenAddress {@code peer.chaincodeListenAddress}, or empty for the default; port 0 takes a free port
+ * @param address {@code peer.chaincodeAddress}, or empty for the default
+ * @param devMode whether chaincode that the peer has not launched may register ({@code chaincode.mode})
  */
+@PublicApi
 public record ServerSettings(String peerHost, String listenAddress, String address, boolean devMode) {
+    @Internal
     public static final String DEV_MODE_NEEDS_PLAIN_TEXT =
             "dev mode needs peer.tls.enabled: false, because with TLS only a"
                     + " chaincode that the peer has launched gets a certificate to register with";
 
-    static final String LISTEN_KEY = "peer.chaincodeListenAddress";
+    static final String LISTEN_KEY = ChaincodeKeys.LISTEN_ADDRESS.name();
 
-    private static final String ADDRESS_KEY = "peer.chaincodeAddress";
+    private static final String ADDRESS_KEY = ChaincodeKeys.ADDRESS.name();
     private static final int PORT = 7052;
     private static final Set<String> UNSPECIFIED = Set.of("", "0.0.0.0", "::");
 

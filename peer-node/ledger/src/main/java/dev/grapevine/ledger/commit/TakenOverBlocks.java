@@ -14,6 +14,7 @@ import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.update.CommitHash;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.settings.LedgerKeys;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TakenOverBlocks {
     private static final Logger LOG = LoggerFactory.getLogger(TakenOverBlocks.class);
-    private static final String TO_TRUST = "ledger.takeover.trustValidationCodes";
+    private static final String TO_TRUST = LedgerKeys.TRUST_VALIDATION_CODES.name();
 
     private final ChannelId channel;
     private final BlockStore chain;
@@ -62,7 +63,7 @@ final class TakenOverBlocks {
         if (!rules.config().application().capabilities().hasValidationOf20()) {
             return Optional.of("the application capabilities are older than V2_0");
         }
-        return settings.trustsGoPeer() && !chain.isValidatedAnew(number)
+        return settings.trustValidationCodes() && !chain.isValidatedAnew(number)
                 ? Optional.of(TO_TRUST + " is true")
                 : Optional.empty();
     }
@@ -109,10 +110,10 @@ final class TakenOverBlocks {
                 channel,
                 number,
                 contradiction.get(),
-                settings.trustsGoPeer() ? "the Go peer's" : "this peer's",
+                settings.trustValidationCodes() ? "the Go peer's" : "this peer's",
                 TO_TRUST,
-                settings.trustsGoPeer());
-        return settings.trustsGoPeer() ? trust(validator, block, go, TO_TRUST + " is true") : own;
+                settings.trustValidationCodes());
+        return settings.trustValidationCodes() ? trust(validator, block, go, TO_TRUST + " is true") : own;
     }
 
     private Decision trust(BlockValidator validator, Block block, ValidationResult go, String reason) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param workers where they are checked: this is most of the work
  * @param privateData how private data is kept; null for not at all
  * @param queries counts only with CouchDB
- * @param trustsGoPeer whether a replaced Go peer's validation codes are used for all of its blocks, and not only for those that this peer cannot
- *     validate
+ * @param trustValidationCodes whether a replaced Go peer's validation codes are used for all of its blocks, and not
+ *     only for those that this peer cannot validate
  */
 public record ValidationSettings(
         StateDatabase database,
@@ -24,7 +24,7 @@ public record ValidationSettings(
         Executor workers,
         @Nullable PrivateDataSettings privateData,
         QuerySettings queries,
-        boolean trustsGoPeer) {
+        boolean trustValidationCodes) {
     /** For a ledger that validates a replaced Go peer's blocks again. */
     public ValidationSettings(
             StateDatabase database,

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.index;
 
+import dev.grapevine.proto.settings.LedgerKeys;
+
 /**
  * The settings of a Go peer with CouchDB that show in endorsements. All channels of a peer share one such object.
  *
@@ -7,10 +9,10 @@ package dev.grapevine.ledger.index;
  */
 public record QuerySettings(int batchSize, ReadCache cache) {
     /** The value of {@code internalQueryLimit} in Fabric's sample configuration. */
-    public static final int DEFAULT_BATCH_SIZE = 1_000;
+    public static final int DEFAULT_BATCH_SIZE = LedgerKeys.INTERNAL_QUERY_LIMIT.defaultValue();
 
     /** The value of {@code cacheSize} in Fabric's sample configuration. */
-    public static final int DEFAULT_CACHE_MEGABYTES = 64;
+    public static final int DEFAULT_CACHE_MEGABYTES = LedgerKeys.CACHE_SIZE.defaultValue();
 
     /** Fabric's sample configuration. */
     public static QuerySettings defaults() {

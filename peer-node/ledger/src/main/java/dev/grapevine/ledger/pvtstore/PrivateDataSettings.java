@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.settings.PrivateDataKeys;
 import java.time.Duration;
 
 /**
@@ -16,6 +17,10 @@ public record PrivateDataSettings(
 
     /** Settings that keep purged keys out of the log, with the threshold of Fabric's sample configuration. */
     public PrivateDataSettings(MspId organisation, int retention) {
-        this(organisation, retention, false, Duration.ofSeconds(60));
+        this(
+                organisation,
+                retention,
+                PrivateDataKeys.PURGED_KEY_AUDIT_LOGGING.defaultValue(),
+                PrivateDataKeys.PULL_RETRY_THRESHOLD.defaultValue());
     }
 }

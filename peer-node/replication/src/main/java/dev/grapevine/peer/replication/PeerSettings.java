@@ -7,10 +7,25 @@ import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.node.MemberSettings;
 import dev.grapevine.privdata.PrivateDataConfig;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.state.StateConfig;
 import dev.grapevine.state.deliver.DeliverConfig;
 
-/** The settings of all modules. */
+/**
+ * The settings of gossip and replication, which {@code PeerOptions.withSettings} changes. {@code PeerOptions.with} can
+ * also set each of them by the name of its key.
+ *
+ * @param comm the connections between peers
+ * @param discovery membership and failure detection
+ * @param gossip gossip in channels
+ * @param election leader election
+ * @param state state transfer between peers
+ * @param deliver the client of the ordering service
+ * @param writers the write policies of replicated data
+ * @param privateData the storage and reconciliation of private data
+ */
+@PublicApi
 public record PeerSettings(
         CommConfig comm,
         DiscoveryConfig discovery,
@@ -20,11 +35,14 @@ public record PeerSettings(
         DeliverConfig deliver,
         WriteRules writers,
         PrivateDataConfig privateData) {
+
+    @Internal
+    public PeerSettings {}
+
     /**
-     * Fabric's defaults with what makes a network replicate out of the box: a leader is elected and missing blocks are
-     * fetched from other peers.
+     * Returns the defaults, with leader election and periodic state transfer switched on.
      *
-     * @param endpoint where the peers of our organisation reach us, {@code host:port}
+     * @param endpoint the {@code host:port} at which the peer's own organisation reaches it
      */
     public static PeerSettings replicating(String endpoint) {
         return new PeerSettings(
@@ -38,39 +56,47 @@ public record PeerSettings(
                 PrivateDataConfig.defaults());
     }
 
+    /** Returns the settings that a member without channels also has. */
     public MemberSettings member() {
         return new MemberSettings(comm, discovery, gossip.push(), gossip.pull(), writers);
     }
 
-    /** The same peer with or without Grapevine's extensions; without, it does what a plain Fabric peer does. */
+    /** Returns a copy with Grapevine's extensions on or off. Without them the peer gossips like a Go peer. */
     public PeerSettings withExtensions(boolean spoken) {
         return withComm(comm.withExtensions(spoken)).withDiscovery(discovery.withExtensions(spoken));
     }
 
+    /** Returns a copy with other settings for membership. */
     public PeerSettings withDiscovery(DiscoveryConfig changed) {
         return new PeerSettings(comm, changed, gossip, election, state, deliver, writers, privateData);
     }
 
+    /** Returns a copy with other settings for gossip in channels. */
     public PeerSettings withGossip(GossipConfig changed) {
         return new PeerSettings(comm, discovery, changed, election, state, deliver, writers, privateData);
     }
 
+    /** Returns a copy with other settings for leader election. */
     public PeerSettings withElection(ElectionConfig changed) {
         return new PeerSettings(comm, discovery, gossip, changed, state, deliver, writers, privateData);
     }
 
+    /** Returns a copy with other settings for state transfer. */
     public PeerSettings withState(StateConfig changed) {
         return new PeerSettings(comm, discovery, gossip, election, changed, deliver, writers, privateData);
     }
 
+    /** Returns a copy with other settings for the client of the ordering service. */
     public PeerSettings withDeliver(DeliverConfig changed) {
         return new PeerSettings(comm, discovery, gossip, election, state, changed, writers, privateData);
     }
 
+    /** Returns a copy with other settings for connections. */
     public PeerSettings withComm(CommConfig changed) {
         return new PeerSettings(changed, discovery, gossip, election, state, deliver, writers, privateData);
     }
 
+    /** Returns a copy with other settings for private data. */
     public PeerSettings withPrivateData(PrivateDataConfig changed) {
         return new PeerSettings(comm, discovery, gossip, election, state, deliver, writers, changed);
     }

@@ -1,0 +1,237 @@
+package dev.grapevine.peer.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.grapevine.chaincode.builder.ExternalBuilder;
+import dev.grapevine.chaincode.hosting.LaunchSettings;
+import dev.grapevine.chaincode.server.ServerSettings;
+import dev.grapevine.docker.DockerSettings;
+import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.node.NodeOptions;
+import dev.grapevine.node.TestOrganisation;
+import dev.grapevine.node.config.KeyCatalogue;
+import dev.grapevine.node.config.Settings;
+import dev.grapevine.node.config.YamlTree;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.settings.OperationsKeys;
+import dev.grapevine.proto.settings.PeerKeys;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An application sets keys with {@link PeerOptions#with}. */
+class KeysByNameTest {
+    private static TestOrganisation org;
+    private static Path coreYaml;
+    private static PeerOptions embedded;
+
+    @BeforeAll
+    static void makeFiles(@TempDir Path directory) throws Exception {
+        org = TestOrganisation.peers("Org1", 2, directory);
+        embedded = PeerOptions.embedded(file(0, "msp"), org.mspId(), "peer0:7051", directory.resolve("storage"));
+        coreYaml = Files.writeString(
+                file(0, "core.yaml"), """
+            peer:
+              address: peer0:7051
+              localMspId: %s
+              tls: {enabled: false, clientAuthRequired: true, cert.file: tls/server.crt, key.file: tls/server.key}
+            vm: {endpoint: 'unix:///absent.sock', docker.hostConfig.LogConfig.Config: {max-file: 5}}
+            """.formatted(org.mspId().name()));
+    }
+
+    private static Path file(int peer, String name) {
+        return org.folder(org.material().nodes().get(peer)).resolve(name);
+    }
+
+    private static DockerSettings docker(PeerOptions options) {
+        return (DockerSettings) options.serviceSettings().launch().others().get(0);
+    }
+
+    @Test
+    void everyNumberFlagAndDurationHasTheEffectThatItHasInTheFile() throws Exception {
+        PeerOptions loaded = PeerOptions.read(coreYaml);
+        Map<String, Object> file = YamlTree.read(coreYaml);
+
+        assertThat(KeyCatalogue.KEYS)
+                .filteredOn(key ->
+                        !List.of(OperationsKeys.SECTION, PeerKeys.SECTION).contains(key.section()))
+                .filteredOn(key -> !another(loaded.get(key)).isEmpty())
+                .hasSizeGreaterThan(90)
+                .allSatisfy(key -> {
+                    String value = another(loaded.get(key));
+                    Settings reading =
+                            new Settings(file, Map.of(YamlTree.environmentName(key.name()), value), coreYaml);
+                    PeerConfiguration expected = CoreYaml.build(reading, List.of(), List.of());
+
+                    PeerOptions changed = loaded.with(key.name(), value);
+
+                    assertThat(changed.get(key))
+                            .isNotEqualTo(loaded.get(key))
+                            .isEqualTo(expected.services().get(key));
+                    assertThat(changed.settings()).isEqualTo(expected.settings());
+                    assertThat(changed.serviceSettings().launch())
+                            .isEqualTo(expected.services().launch());
+                });
+    }
+
+    private static String another(Object value) {
+        if (value instanceof Number number) {
+            return Long.toString(number.longValue() + 1);
+        }
+        if (value instanceof Duration duration) {
+            return GoDuration.text(duration.plusSeconds(1));
+        }
+        return value instanceof Boolean flag ? Boolean.toString(!flag) : "";
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ledger.retension.blocks       | 1    | is not a known key. Did you mean ledger.retention.blocks?
+        ledger_retention_blocks       | 1    | is not a known key
+        chaincode.executetimout       | 1s   | Did you mean chaincode.executetimeout?
+        peer.validatorPoolSize        | 1    | has no effect on this peer. Validation uses
+        operations.listenAddress      | a:1  | has no effect on an embedded peer
+        ledger.retention.blocks       | many | it must be a whole number
+        ledger.retention.blocks       |      | is null
+        peer.gossip.pullInterval      | 4    | it must be a positive duration
+        peer.gossip.state.batchSize   | 1001 | it must be from 1 to 1000
+        peer.gossip.bootstrap         | a    | has the entry
+        peer.gossip.orgLeader         | true | are both true
+        peer.listenAddress            | a    | it must be host:port
+        peer.tls.clientAuthRequired   | ture | it must be true or false
+        peer.mspConfigPath            | none | there is no such directory
+        """)
+    void refusesWhatWouldHaveNoEffectOrAnotherEffect(String key, String value, String reason) {
+        assertThatThrownBy(() -> embedded.with(key, value))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll(key, reason);
+    }
+
+    @Test
+    void refusesAListForASingleValue() {
+        assertThatThrownBy(() -> embedded.with("peer.id", List.of("a"))).hasMessage("peer.id cannot be a list");
+    }
+
+    @Test
+    void checksTheKeysOfAMapTogether() {
+        PeerOptions leader =
+                embedded.with(Map.of("peer.gossip.orgLeader", true, "PEER.gossip.useleaderelection", false));
+
+        assertThat(leader.settings().election())
+                .isEqualTo(ElectionConfig.defaults().leading());
+    }
+
+    private static List<PeerOptions> inBothOrders(Map<String, ?> keys, UnaryOperator<PeerOptions> change) {
+        return List.of(change.apply(embedded.with(keys)), change.apply(embedded).with(keys));
+    }
+
+    @Test
+    void composesWithSettings() {
+        Map<String, ?> keys = Map.of("peer.gossip.aliveTimeInterval", Duration.ofSeconds(30));
+        UnaryOperator<PeerSettings> change =
+                all -> all.withDiscovery(all.discovery().withBootstrap("peer1:7051"));
+
+        assertThat(inBothOrders(keys, options -> options.withSettings(change)))
+                .map(PeerOptions::settings)
+                .allSatisfy(settings -> {
+                    assertThat(settings.discovery().bootstrap()).containsExactly("peer1:7051");
+                    assertThat(settings.discovery().aliveExpirationTimeout()).hasSeconds(150);
+                    assertThat(settings.election().useLeaderElection()).isTrue();
+                });
+    }
+
+    @Test
+    void composesWithTls() {
+        Map<String, ?> keys = Map.of(
+                "peer.tls.clientAuthRequired",
+                false,
+                "peer.tls.clientCert.file",
+                file(1, "tls/server.crt"),
+                "peer.tls.clientKey.file",
+                file(1, "tls/server.key"));
+
+        assertThat(inBothOrders(keys, options -> options.withTls(file(0, "tls"))))
+                .map(options -> options.nodeOptions().tls().orElseThrow())
+                .allSatisfy(tls -> {
+                    assertThat(tls.clientAuthRequired()).isFalse();
+                    assertThat(tls.client().hash()).isNotEqualTo(tls.server().hash());
+                    assertThat(tls.roots()).hasSize(1);
+                });
+    }
+
+    @Test
+    void composesWithLaunch() {
+        Map<String, ?> keys = Map.of("chaincode.installTimeout", "7s", "vm.endpoint", "unix:///absent.sock");
+        LaunchSettings own = new LaunchSettings(
+                Duration.ofMinutes(1),
+                new ServerSettings("own", "", "", false),
+                List.of(new ExternalBuilder("own", Path.of("own"), List.of())),
+                List.of());
+
+        assertThat(inBothOrders(keys, options -> options.withLaunch(own)))
+                .allSatisfy(options -> assertThat(options.serviceSettings().launch())
+                        .isEqualTo(new LaunchSettings(
+                                Duration.ofSeconds(7), own.server(), own.builders(), List.of(docker(options)))));
+    }
+
+    @Test
+    void launchesAtThePeersHostWithKeysThatWereSetEarlier() {
+        PeerOptions options = embedded.with("chaincode.pull", true)
+                .with("chaincode.externalBuilders", List.of(Map.of("name", "own", "path", Path.of("own"))))
+                .with("vm.endpoint", "unix:///absent.sock");
+        LaunchSettings launch = options.serviceSettings().launch();
+
+        assertThat(docker(options).images().pull()).isTrue();
+        assertThat(launch.builders()).map(ExternalBuilder::name).containsExactly("own");
+        assertThat(launch.server().peerHost()).isEqualTo("peer0");
+        assertThat(options.with("vm.endpoint", "").serviceSettings().launch().others())
+                .isEmpty();
+    }
+
+    @Test
+    void keepsTheRestOfAFile() throws Exception {
+        PeerOptions options = PeerOptions.read(coreYaml)
+                .with("peer.tls.enabled", true)
+                .with("peer.localMspId", "OtherMSP")
+                .with("vm.docker.hostConfig.LogConfig.Config.max-size", "1m");
+
+        assertThat(options.nodeOptions().tls().orElseThrow().clientAuthRequired())
+                .isTrue();
+        assertThat(options.nodeOptions().identity().mspId().name()).isEqualTo("OtherMSP");
+        assertThat(docker(options).hostConfig())
+                .containsEntry("LogConfig", Map.of("Type", "", "Config", Map.of("max-file", "5", "max-size", "1m")));
+    }
+
+    @Test
+    void changesTheIdentityAddressesAndDirectory() {
+        PeerOptions options = embedded.with("peer.mspConfigPath", file(1, "msp"))
+                .with("peer.address", "peer1:8051")
+                .with("peer.listenAddress", "0.0.0.0:8051")
+                .with("peer.fileSystemPath", "data");
+        NodeOptions node = options.nodeOptions();
+
+        assertThat(node.identity().pkiId())
+                .isNotEqualTo(embedded.nodeOptions().identity().pkiId());
+        assertThat(node.listenAddress()).isEqualTo("0.0.0.0:8051");
+        assertThat(node.storage()).isEqualTo(Path.of("data").toAbsolutePath());
+        assertThat(options.settings().discovery().endpoint()).isEqualTo("peer1:8051");
+    }
+
+    @Test
+    void neverShowsThePin() {
+        assertThat(embedded.with("peer.BCCSP.PKCS11.Pin", "secret").toString())
+                .contains("Pin=(hidden)")
+                .doesNotContain("secret");
+    }
+}

@@ -1,0 +1,50 @@
+package dev.grapevine.proto.settings;
+
+import java.time.Duration;
+
+/** Declares the keys of the client that pulls blocks from the ordering service. */
+public final class DeliveryKeys {
+    public static final Section SECTION = new Section("Blocks from the ordering service");
+
+    public static final Key<Duration> KEEPALIVE_INTERVAL = SECTION.duration(
+                    "peer.keepalive.deliveryClient.interval", "60s")
+            .same("Idle time before an orderer is pinged.");
+
+    public static final Key<Duration> KEEPALIVE_TIMEOUT =
+            SECTION.duration("peer.keepalive.deliveryClient.timeout", "20s").same("Timeout of that ping.");
+
+    public static final Key<Boolean> BLOCK_GOSSIP_ENABLED = SECTION.flag("peer.deliveryclient.blockGossipEnabled", true)
+            .inImage("false")
+            .same("Pushes blocks from the orderer to other peers.");
+
+    public static final Key<Duration> RECONNECT_TOTAL_TIME_THRESHOLD = SECTION.duration(
+                    "peer.deliveryclient.reconnectTotalTimeThreshold", "1h")
+            .different("Total backoff after which the log warns and an elected leader yields. Retries continue until"
+                    + " another peer leads.");
+
+    public static final Key<Duration> CONN_TIMEOUT = SECTION.duration("peer.deliveryclient.connTimeout", "3s")
+            .different("Timeout for dialling an orderer, and for the health check of a silent one.");
+
+    public static final Key<Duration> RECONNECT_BACKOFF_THRESHOLD = SECTION.duration(
+                    "peer.deliveryclient.reConnectBackoffThreshold", "1h")
+            .same("Longest reconnect backoff.");
+
+    public static final Key<Duration> MINIMAL_RECONNECT_INTERVAL = SECTION.duration(
+                    "peer.deliveryclient.minimalReconnectInterval", "100ms")
+            .same("First reconnect backoff (Fabric v3).");
+
+    public static final Key<Object> ADDRESS_OVERRIDES = SECTION.mappings("peer.deliveryclient.addressOverrides")
+            .same("Replacement orderer addresses: `from`, `to`, `caCertsFile`.");
+
+    public static final Key<Duration> BLOCK_CENSORSHIP_TIMEOUT_KEY = SECTION.duration(
+                    "peer.deliveryclient.blockCensorshipTimeoutKey", "30s")
+            .different("Longest time that the orderer in use may lag behind others. The peer usually switches after "
+                    + "`connTimeout`.");
+
+    public static final Key<String> POLICY = SECTION.word("peer.deliveryclient.policy", "cluster")
+            .oneOf("cluster", "simple")
+            .different("Under BFT, `cluster` detects withheld blocks from other orderers' headers; `simple` does "
+                    + "not. Both push blocks to other peers.");
+
+    private DeliveryKeys() {}
+}

@@ -1,0 +1,78 @@
+package dev.grapevine.proto.settings;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Declares the keys of the ledger. */
+public final class LedgerKeys {
+    public static final Section SECTION = new Section("Ledger");
+
+    public static final Key<Integer> TOTAL_QUERY_LIMIT = SECTION.count("ledger.state.totalQueryLimit", 100_000)
+            .goPeerDefault("10000")
+            .different("Most results of one chaincode query. Fabric's default is 10000.");
+
+    public static final Key<String> STATE_DATABASE = SECTION.text("ledger.state.stateDatabase", "goleveldb")
+            .different("Set it as on the channel's Go peers, because validation and reads depend on it. `CouchDB` "
+                    + "enables rich queries. State is always stored in RocksDB.");
+
+    public static final Key<Optional<Path>> SNAPSHOTS_ROOT_DIR = SECTION.path("ledger.snapshots.rootDir")
+            .defaultNote("fileSystemPath/snapshots")
+            .trait(Key.Trait.STORAGE)
+            .same("Snapshot directory.");
+
+    public static final Key<Optional<Path>> BACKUPS_ROOT_DIR = SECTION.path("ledger.backups.rootDir")
+            .defaultNote("fileSystemPath/backups")
+            .added("The only directory to which the peer writes backups. Put it on another disk.");
+
+    public static final Key<Integer> BACKUPS_KEEP = SECTION.limit("ledger.backups.keep", 3)
+            .added("Number of backups that are kept of all channels, and of each single channel. 0 keeps every "
+                    + "backup.");
+
+    public static final Key<Boolean> VERIFICATION_ENABLED = SECTION.flag("ledger.verification.enabled", true)
+            .added("Whether the peer [checks its ledgers for damage](repair.md#finding-damage) in the "
+                    + "background.");
+
+    public static final Key<Duration> VERIFICATION_INTERVAL =
+            SECTION.duration("ledger.verification.interval", "168h").added("Time between two such checks of a ledger.");
+
+    public static final Key<Integer> VERIFICATION_MEBIBYTES_PER_SECOND = SECTION.count(
+                    "ledger.verification.mebibytesPerSecond", 16)
+            .atLeast(0)
+            .added("Rate at which such a check reads. 0 means no limit.");
+
+    public static final Key<Integer> RETENTION_BLOCKS = SECTION.count("ledger.retention.blocks", 0)
+            .atLeast(0)
+            .added("Number of newest blocks that each channel keeps at least. The peer [prunes](pruning.md) "
+                    + "older blocks. 0 keeps all blocks.");
+
+    public static final Key<Optional<Path>> RETENTION_ARCHIVE_DIR = SECTION.path("ledger.retention.archiveDir")
+            .trait(Key.Trait.STORAGE)
+            .added("Directory into which blocks are written before they are pruned.");
+
+    public static final Key<Boolean> TRUST_VALIDATION_CODES = SECTION.flag(
+                    "ledger.takeover.trustValidationCodes", false)
+            .added("Uses a replaced Go peer's validation codes for all of its blocks, which [shortens the "
+                    + "takeover](replace-go-peers.md#validation-codes-taken-on-trust).");
+
+    public static final Key<Integer> INTERNAL_QUERY_LIMIT = SECTION.count(
+                    "ledger.state.couchDBConfig.internalQueryLimit", 1000)
+            .same("Batch size of a rich query. It shows in bookmarks and with `skip`, so set it as on the Go "
+                    + "peers.");
+
+    public static final Key<Integer> CACHE_SIZE = SECTION.count("ledger.state.couchDBConfig.cacheSize", 64)
+            .atLeast(0)
+            .goPeerDefault("0")
+            .different("Megabytes of a Go peer's state cache, which decides the form in which `GetState` returns "
+                    + "JSON. No values are cached. Fabric's default is 0.");
+
+    static {
+        SECTION.ignored("peer.validatorPoolSize", "Validation uses one thread per core.");
+        SECTION.ignored(
+                "ledger.state.couchDBConfig.*", "No CouchDB is needed: state and indexes are stored in RocksDB.");
+        SECTION.ignored("ledger.blockchain.*", "Blocks are stored in RocksDB.");
+        SECTION.ignored("ledger.history.enableHistoryDatabase", "Key history is always kept.");
+    }
+
+    private LedgerKeys() {}
+}

@@ -1,0 +1,72 @@
+package dev.grapevine.proto.settings;
+
+import java.time.Duration;
+
+/** Declares the keys of private data. */
+public final class PrivateDataKeys {
+    public static final Section SECTION = new Section("Private data");
+
+    public static final Key<Boolean> ENABLED =
+            SECTION.flag("peer.gossip.pvtData.enabled", true).added("Enables [private data](private-data.md).");
+
+    public static final Key<Integer> TRANSIENTSTORE_MAX_BLOCK_RETENTION = SECTION.count(
+                    "peer.gossip.pvtData.transientstoreMaxBlockRetention", 20_000)
+            .different("Blocks for which the transient store keeps data (up to twice as many, as in Fabric), but "
+                    + "only for seven days once the peer has caught up.");
+
+    public static final Key<Integer> REQUIRED_PEER_COUNT = SECTION.count(
+                    "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeerCount", 0)
+            .atLeast(0)
+            .same("Other peers that must acknowledge implicit collection data before endorsement.");
+
+    public static final Key<Integer> MAX_PEER_COUNT = SECTION.count(
+                    "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.maxPeerCount", 1)
+            .atLeast(0)
+            .same("Other peers that are sent implicit collection data.");
+
+    public static final Key<Boolean> RECONCILIATION_ENABLED = SECTION.flag(
+                    "peer.gossip.pvtData.reconciliationEnabled", true)
+            .goPeerDefault("false")
+            .different("If false (Fabric's default), missing data is pulled only for `pullRetryThreshold` and on "
+                    + "`ledger reconcile`.");
+
+    public static final Key<Duration> PULL_RETRY_THRESHOLD = SECTION.duration(
+                    "peer.gossip.pvtData.pullRetryThreshold", "60s")
+            .defaultWithout(RECONCILIATION_ENABLED, Duration.ZERO)
+            .trait(Key.Trait.MAY_BE_ZERO)
+            .different("Commits never wait, but queries of a collection fail for this long while one of its write "
+                    + "sets is missing. `DeliverWithPrivateData` waits this long for missing data, but ten seconds "
+                    + "at most. Without reconciliation, missing data is pulled this long, and the default is 0 as "
+                    + "in Fabric.");
+
+    public static final Key<Integer> RECONCILE_BATCH_SIZE = SECTION.count("peer.gossip.pvtData.reconcileBatchSize", 10)
+            .same("Most blocks covered by one reconciliation request.");
+
+    public static final Key<Duration> RECONCILE_SLEEP_INTERVAL = SECTION.duration(
+                    "peer.gossip.pvtData.reconcileSleepInterval", "1m")
+            .different("Longest backoff for a missing write set in its first hour.");
+
+    public static final Key<Boolean> DELIVER_IMPLICIT_COLLECTIONS_TO_ALL_READERS = SECTION.flag(
+                    "peer.gossip.pvtData.deliverImplicitCollectionsToAllReaders", false)
+            .added("Sends this organisation's implicit collections to every `DeliverWithPrivateData` client, as "
+                    + "a Go peer does.");
+
+    public static final Key<Duration> DEPRIORITIZED_DATA_RECONCILER_INTERVAL = SECTION.duration(
+                    "ledger.pvtdataStore.deprioritizedDataReconcilerInterval", "1h")
+            .different("Retry interval for a missing write set after its first hour.");
+
+    public static final Key<Boolean> PURGED_KEY_AUDIT_LOGGING = SECTION.flag(
+                    "ledger.pvtdataStore.purgedKeyAuditLogging", false)
+            .goPeerDefault("true")
+            .inImage("true")
+            .different("Logs each purged key instead of its hash. Fabric's default is true.");
+
+    static {
+        SECTION.ignored(
+                "peer.gossip.pvtData.*",
+                "Pushes time out after 3 s, and data of invalid transactions is not reconciled.");
+        SECTION.ignored("ledger.pvtdataStore.*", "Expiry, purges and membership changes take effect at once.");
+    }
+
+    private PrivateDataKeys() {}
+}

@@ -1,0 +1,66 @@
+package dev.grapevine.proto.settings;
+
+import java.time.Duration;
+import java.util.List;
+
+/** Declares the keys of the services for clients. */
+public final class ServiceKeys {
+    public static final Section SECTION = new Section("Services for clients");
+
+    public static final Key<Duration> AUTHENTICATION_TIMEWINDOW =
+            SECTION.duration("peer.authentication.timewindow", "15m").same("Permitted clock skew of Deliver clients.");
+
+    public static final Key<Integer> CONCURRENCY_ENDORSER_SERVICE = SECTION.limit(
+                    "peer.limits.concurrency.endorserService", 2500)
+            .goPeerDefault("0")
+            .different("Concurrent proposals. 0 means unlimited, which is Fabric's default for these three keys.");
+
+    public static final Key<Integer> CONCURRENCY_DELIVER_SERVICE = SECTION.limit(
+                    "peer.limits.concurrency.deliverService", 2500)
+            .goPeerDefault("0")
+            .different("Concurrent Deliver streams.");
+
+    public static final Key<Integer> CONCURRENCY_GATEWAY_SERVICE = SECTION.limit(
+                    "peer.limits.concurrency.gatewayService", 500)
+            .goPeerDefault("0")
+            .different("Concurrent gateway calls, event streams included.");
+
+    public static final Key<Boolean> DISCOVERY_ENABLED = SECTION.flag("peer.discovery.enabled", true)
+            .goPeerDefault("false")
+            .different("Enables service discovery. Fabric's default is false.");
+
+    public static final Key<Boolean> DISCOVERY_ORG_MEMBERS_ALLOWED_ACCESS = SECTION.flag(
+                    "peer.discovery.orgMembersAllowedAccess", false)
+            .same("Lets non-administrators query the local peers.");
+
+    public static final Key<Boolean> GATEWAY_ENABLED = SECTION.flag("peer.gateway.enabled", true)
+            .same("Enables the gateway, which also needs `peer.discovery.enabled`.");
+
+    public static final Key<Duration> GATEWAY_ENDORSEMENT_TIMEOUT = SECTION.duration(
+                    "peer.gateway.endorsementTimeout", "10s")
+            .inImage("30s")
+            .same("Timeout of a call to an endorser.");
+
+    public static final Key<Duration> GATEWAY_BROADCAST_TIMEOUT = SECTION.duration(
+                    "peer.gateway.broadcastTimeout", "10s")
+            .inImage("30s")
+            .same("Timeout of a call to an orderer.");
+
+    public static final Key<Duration> GATEWAY_DIAL_TIMEOUT = SECTION.duration("peer.gateway.dialTimeout", "30s")
+            .inImage("2m")
+            .same("Timeout for dialling endorsers and orderers.");
+
+    public static final Key<List<String>> AUTH_FILTERS = SECTION.list("peer.handlers.authFilters")
+            .different("`TimeWindowCheck` applies `peer.authentication.timewindow` to proposals. Expired "
+                    + "certificates are always refused.");
+
+    static {
+        SECTION.ignored("peer.limits.concurrency.qscc", "Only in Fabric 2.0.");
+        SECTION.ignored("peer.discovery.authCacheEnabled", "Authorisation is not cached.");
+        SECTION.ignored("peer.discovery.authCacheMaxSize", "Authorisation is not cached.");
+        SECTION.ignored("peer.discovery.authCachePurgeRetentionRatio", "Authorisation is not cached.");
+        SECTION.ignored("peer.handlers.*", "Plugins are not supported.");
+    }
+
+    private ServiceKeys() {}
+}

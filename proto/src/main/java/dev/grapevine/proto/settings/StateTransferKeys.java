@@ -1,0 +1,46 @@
+package dev.grapevine.proto.settings;
+
+import java.time.Duration;
+
+/** Declares the keys of state transfer. */
+public final class StateTransferKeys {
+    public static final Section SECTION = new Section("State transfer");
+
+    public static final Key<Boolean> NON_BLOCKING_COMMIT_MODE = SECTION.flag("peer.gossip.nonBlockingCommitMode", false)
+            .same("Blocks from the orderer do not wait for buffer space.");
+
+    public static final Key<Boolean> ENABLED = SECTION.flag("peer.gossip.state.enabled", false)
+            .different("Enables periodic state transfer (anti-entropy). Known gaps are always requested at once.");
+
+    public static final Key<Duration> CHECK_INTERVAL =
+            SECTION.duration("peer.gossip.state.checkInterval", "10s").same("Interval of periodic state transfer.");
+
+    public static final Key<Duration> RESPONSE_TIMEOUT =
+            SECTION.duration("peer.gossip.state.responseTimeout", "3s").same("Timeout of a state request.");
+
+    public static final Key<Integer> BATCH_SIZE = SECTION.count("peer.gossip.state.batchSize", 10)
+            .atMost(1000)
+            .different("Requests to Go peers ask for at most this many blocks plus one. Grapevine peers are asked "
+                    + "for more.");
+
+    public static final Key<Integer> BLOCK_BUFFER_SIZE = SECTION.count("peer.gossip.state.blockBufferSize", 20)
+            .atMost(10_000)
+            .different("How far ahead of the ledger pushed blocks are buffered. While the buffer is at most a "
+                    + "quarter full, at least 512.");
+
+    public static final Key<Integer> MAX_RETRIES = SECTION.count("peer.gossip.state.maxRetries", 3)
+            .atLeast(0)
+            .atMost(1000)
+            .different("Further peers that are asked for a range while the first is late.");
+
+    public static final Key<Integer> CHANNEL_SIZE = SECTION.count("peer.gossip.state.channelSize", 100)
+            .atLeast(0)
+            .atMost(100_000)
+            .different("Queued state requests from other peers; 0 serves none.");
+
+    public static final Key<Boolean> ORDERER_FALLBACK = SECTION.flag("peer.gossip.state.ordererFallback", true)
+            .added("A follower pulls from the ordering service while [no peer serves its next "
+                    + "block](operations.md#joining-a-channel).");
+
+    private StateTransferKeys() {}
+}
