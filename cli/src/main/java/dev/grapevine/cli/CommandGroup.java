@@ -19,6 +19,7 @@ import dev.grapevine.cli.node.NodeCommand;
 import dev.grapevine.cli.node.OrdererCommand;
 import dev.grapevine.cli.verify.VerifyCommand;
 import java.util.List;
+import picocli.CommandLine.HelpCommand;
 
 /** Lists all top-level commands, under the headings and in the order of the help. */
 enum CommandGroup {
@@ -32,18 +33,6 @@ enum CommandGroup {
 
     CommandGroup(String heading) {
         this.heading = heading;
-    }
-
-    /** Returns the group of a top-level command. picocli's own {@code help} is listed nowhere, and is in the last. */
-    static CommandGroup of(String name) {
-        for (CommandGroup group : values()) {
-            for (Class<?> command : group.commands()) {
-                if (Grapevine.name(command).equals(name)) {
-                    return group;
-                }
-            }
-        }
-        return OTHER;
     }
 
     String heading() {
@@ -77,7 +66,7 @@ enum CommandGroup {
                         Laboratory.Bench.class,
                         Laboratory.Simulate.class,
                         Laboratory.Sweep.class);
-            case OTHER -> List.of(Grapevine.Version.class, Grapevine.Completion.class);
+            case OTHER -> List.of(Grapevine.Version.class, Grapevine.Completion.class, HelpCommand.class);
         };
     }
 }

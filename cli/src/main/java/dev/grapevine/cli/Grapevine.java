@@ -109,7 +109,7 @@ public final class Grapevine {
      */
     static CommandLine commandLineFor(List<String> words) {
         return with(COMMANDS.stream()
-                .filter(type -> words.indexOf(name(type)) == 0)
+                .filter(type -> words.indexOf(name(type)) == 0 && type != CommandLine.HelpCommand.class)
                 .findFirst()
                 .map(type -> Stream.of(called(type, words)))
                 .orElseGet(() ->
@@ -144,7 +144,6 @@ public final class Grapevine {
     private static CommandLine with(Stream<CommandLine> commands) {
         CommandLine command = new CommandLine(new Grapevine());
         commands.forEachOrdered(one -> command.addSubcommand(one));
-        command.addSubcommand(new CommandLine.HelpCommand());
         FailureReport failures = new FailureReport();
         command.registerConverter(String.class, new ArgumentText())
                 .registerConverter(Duration.class, new DurationText())
@@ -160,7 +159,7 @@ public final class Grapevine {
     private static CommandLine outline(Class<?> type) {
         Command declared = type.getAnnotation(Command.class);
         CommandSpec outline = CommandSpec.create().name(declared.name());
-        outline.usageMessage().description(declared.description());
+        outline.usageMessage().header(declared.header()).description(declared.description());
         return new CommandLine(outline);
     }
 

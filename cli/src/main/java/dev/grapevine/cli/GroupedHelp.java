@@ -54,8 +54,13 @@ public final class GroupedHelp extends Help {
         }
         StringBuilder text = new StringBuilder();
         for (CommandGroup group : CommandGroup.values()) {
-            Map<String, Help> members = new LinkedHashMap<>(subcommands());
-            members.keySet().removeIf(name -> CommandGroup.of(name) != group);
+            Map<String, Help> members = new LinkedHashMap<>();
+            for (Class<?> command : group.commands()) {
+                Help help = subcommands().get(Grapevine.name(command));
+                if (help != null) {
+                    members.put(Grapevine.name(command), help);
+                }
+            }
             if (!members.isEmpty()) {
                 text.append(createHeading("%n%s:%n", group.heading())).append(commandList(members));
             }

@@ -64,7 +64,7 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
                 backup.addClosed();
             } else {
                 throw new IOException("channel " + channel
-                        + " is not open: it is being joined or left, or /healthz shows why it cannot be opened");
+                        + " is not open: it is being joined or left, or /readyz shows why it cannot be opened");
             }
         });
     }
