@@ -42,6 +42,16 @@ class DocumentsTest {
         }
     }
 
+    @Test
+    void theIndexListsEveryPage() {
+        Path index = TOP.resolve("docs/README.md");
+
+        assertThat(SourceTree.files(TOP.resolve("docs"), ".md"))
+                .filteredOn(page -> !page.equals(index))
+                .map(page -> page.getFileName().toString())
+                .isSubsetOf(matches(LINK, read(index)));
+    }
+
     private static void assertLeadsSomewhere(Path document, String[] fileAndAnchor) {
         Path target = fileAndAnchor[0].isEmpty() ? document : document.resolveSibling(fileAndAnchor[0]);
         assertThat(target).exists();
