@@ -74,7 +74,7 @@ class ThreadRulesTest {
     private static final String MAY_WAIT = """
             They run on a control thread or the application's, while a node or a channel starts or stops:
                 Cluster.<init> DevelopmentOrderer.close FolderLock.take GossipMember.close GossipMember.create GossipServer.stop
-                NettyThreads.close NodeChannels.join NodeChannels.close NodeChannels.openAll NodeRuntime.build
+                NettyThreads.close ChannelWiring.join ChannelWiring.close NodeChannels.openAll NodeRuntime.build
                 OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close PeerParts.<init> SnapshotExport.close
                 SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close LedgerOperations.close
                 NodeRuntime.leave TokenKey.open
@@ -83,7 +83,7 @@ class ThreadRulesTest {
             They run on a control thread or a command's:
                 Doctor.bootstrapPeers Doctor.examine HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
             They run on a control thread or a command's, while a ledger is checked or repaired:
-                DeliveredBlocks.ask NodeChannels.addressesOfPeers Pace.read PeerRepair.awaitTheRest
+                DeliveredBlocks.ask LoopReports.addressesOfPeers Pace.read PeerRepair.awaitTheRest
             They run on a control thread, for one build or launch of a chaincode:
                 BuildThreads.compile BuildThreads.conclude BuilderProcess.await
                 BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate ProcessFamily.signalAndWait

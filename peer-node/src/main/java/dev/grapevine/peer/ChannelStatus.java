@@ -2,14 +2,17 @@ package dev.grapevine.peer;
 
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.api.PublicApi;
 
 /**
- * A peer's place in a channel.
+ * A peer's height and role in a channel.
  *
- * @param height number of blocks that are durably stored
- * @param leader whether it pulls blocks from the ordering service for its organisation
- * @param configuration sequence of the configuration in force
+ * @param channel the channel's ID
+ * @param height the number of the next block; all earlier blocks have been committed to disk
+ * @param leader whether this peer pulls blocks from the ordering service for its organisation
+ * @param configuration the sequence number of the current channel configuration
  */
+@PublicApi
 public record ChannelStatus(ChannelId channel, long height, boolean leader, long configuration) {
     static ChannelStatus of(JoinedChannel channel) {
         return new ChannelStatus(

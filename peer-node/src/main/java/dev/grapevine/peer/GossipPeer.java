@@ -21,7 +21,9 @@ import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.admin.PeerAdmin;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +40,12 @@ import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
 /**
- * A peer of a Hyperledger Fabric network, for a program to embed. It finds the other peers, fetches the blocks of its channels, verifies and
- * validates them, and keeps them with the world state.
+ * A Hyperledger Fabric peer that runs inside an application. It discovers other peers, fetches and validates the blocks
+ * of its channels, and stores them with the world state.
  *
  * <pre>{@code
- * PeerOptions options = PeerOptions.embedded(msp, new MspId("Org1MSP"), "peer3.org1.example.com:7051", storage).withTls(tls);
+ * PeerOptions options = PeerOptions.embedded(msp, new MspId("Org1MSP"), "peer3.org1.example.com:7051", storage)
+ *         .withTls(tls);
  * try (NodeResources resources = NodeResources.create();
  *         GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
  *     peer.start().join();
@@ -53,16 +56,16 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
  * }</pre>
  *
  * <ul>
- *   <li>Channels: {@link #join(Block)} once. The peer remembers its {@link #channels} over restarts, until it is to {@link #leave} one.
- *   <li>What is in a channel: {@link #ledger} has the values of keys, their history, and streams of blocks, transactions and events from any place
- *       on. {@link #onCommit} tells of new blocks only.
- *   <li>How it goes: {@link #status} of a channel, {@link #onLeadership}, {@link #health}. {@code NodeOperations} serves that over HTTP, with the
- *       page of {@link #addPagesTo}.
- *   <li>The others: {@link #peers(ChannelId)} of a channel; {@link #onMembership}, and {@link #data} that peers share without a ledger.
+ *   <li>Call {@link #join(Block)} once for each channel. The peer reopens its {@link #channels} after a restart.
+ *   <li>{@link #ledger} reads keys and their history, and streams blocks, transactions and events from any position.
+ *   <li>{@link #admin} backs up, prunes, verifies and repairs the ledgers, and takes snapshots.
+ *   <li>{@link #status} and {@link #health} report the peer's condition. {@code NodeOperations} serves it over HTTP.
+ *   <li>{@link #peers(ChannelId)} lists the other peers, and {@link #data} replicates data to them without a ledger.
  * </ul>
  *
- * <p>What {@link GossipMember} says of threads, futures and listeners holds here.
+ * <p>The rules of {@link GossipMember} for threads, futures and listeners apply here too.
  */
+@PublicApi
 public final class GossipPeer extends GossipMember {
     private final NodeRuntime<PeerParts> runtime;
 
@@ -72,10 +75,10 @@ public final class GossipPeer extends GossipMember {
     }
 
     /**
-     * A peer that does nothing before {@link #start}.
+     * Creates a peer, which does nothing until {@link #start} is called.
      *
-     * @param resources shared with the other peers of this process; closed by whoever made them
-     * @param meters where it reports its numbers; {@link Meters#NONE} for nowhere
+     * @param resources the threads that the peers of this process share; the caller closes them
+     * @param meters receives the metrics; {@link Meters#NONE} discards them
      */
     public static GossipPeer create(PeerOptions options, NodeResources resources, Meters meters) {
         ConfiguredTrust trust =
@@ -89,19 +92,18 @@ public final class GossipPeer extends GossipMember {
                 (runtime, transport) -> new PeerParts(options, trust, resources, meters, runtime, transport)));
     }
 
-    /** Joins a channel by its genesis block. */
+    /** Joins a channel with its genesis block. The result is the channel's ID or the reason for a refusal. */
     public CompletableFuture<Verdict<ChannelId>> join(Block genesis) {
         return runtime.onServices(this::parts)
                 .thenCompose(parts -> parts.channels().join(genesis));
     }
 
     /**
-     * Joins a channel with a snapshot that this or another peer, a Go peer for example, has taken of its ledger. Blocks up to the
-     * snapshot's are not here afterwards. Who has made the files is not asked: compare their {@code snapshot_hash} with what another
-     * organisation says.
+     * Joins a channel from a snapshot of a Grapevine or Go peer. The ledger then begins after the snapshot's last
+     * block. A snapshot is not signed, so compare its {@code snapshot_hash} with that of another organisation.
      *
-     * @param snapshot the folder with its files, which are no longer needed afterwards
-     * @return done when the channel is open or refused; with a large snapshot that takes minutes
+     * @param snapshot the snapshot's directory, which may be deleted afterwards
+     * @return completes when the channel is open or refused, which takes minutes for a large snapshot
      */
     public CompletableFuture<Verdict<ChannelId>> join(Path snapshot) {
         return parts().channels().join(snapshot);
@@ -110,27 +112,27 @@ public final class GossipPeer extends GossipMember {
     /** Leaves a channel; its ledger stays on disk. */
     public CompletableFuture<Verdict<ChannelId>> leave(ChannelId channel) {
         return runtime.onServices(this::parts)
-                .thenCompose(parts -> parts.channels().leave(channel));
+                .thenCompose(parts -> parts.admin().leave(channel));
     }
 
-    /** The joined channels, by name. */
+    /** Returns the open channels, sorted by name. */
     public List<ChannelId> channels() {
         return parts().channels().open().names();
     }
 
-    /** The other peers that are alive and in a channel; none if it is not joined. */
+    /** Returns the other live peers of a channel, or none if the channel is not joined. */
     public CompletableFuture<List<ChannelPeer>> peers(ChannelId channel) {
         return inChannel(channel, JoinedChannel::peers).thenApply(peers -> peers.orElse(List.of()));
     }
 
-    /** This peer's place in a channel; empty if it is not joined. */
+    /** Returns this peer's height and role in a channel, or nothing if the channel is not joined. */
     public CompletableFuture<Optional<ChannelStatus>> status(ChannelId id) {
         return inChannel(id, ChannelStatus::of);
     }
 
     /**
-     * A stored block; empty if there is none of that number, because the channel was joined with a snapshot of later ones for example,
-     * or the channel is not joined.
+     * Reads a stored block. The result is empty if the channel is not joined, or if the block is not committed yet, was
+     * pruned, or precedes the snapshot from which the peer joined.
      */
     public CompletableFuture<Optional<Block>> block(ChannelId channel, long number) {
         return runtime.onServices(
@@ -138,7 +140,7 @@ public final class GossipPeer extends GossipMember {
     }
 
     /**
-     * The ledger of a channel: its keys, transactions and events, as they are and as they come.
+     * Returns a channel's ledger, for reading and following its keys, transactions and events.
      *
      * @throws IllegalStateException if the channel is not joined
      */
@@ -153,9 +155,19 @@ public final class GossipPeer extends GossipMember {
     }
 
     /**
-     * Takes a block that came another way. It is verified as if a peer had sent it, stored when its turn comes, and spread.
+     * Returns the administration of this peer's ledgers. It checks no permissions.
      *
-     * @param block a serialised common.Block
+     * @throws IllegalStateException if the peer is not running
+     */
+    public PeerAdmin admin() {
+        return parts().admin();
+    }
+
+    /**
+     * Adds a block that the application has obtained elsewhere. The peer verifies, commits and disseminates it like a
+     * block from another peer.
+     *
+     * @param block a serialised {@code common.Block}
      */
     public CompletableFuture<Verdict<Long>> addBlock(ChannelId id, long number, ByteString block) {
         return runtime.begin((parts, verdict) -> parts.member()
@@ -166,16 +178,16 @@ public final class GossipPeer extends GossipMember {
     }
 
     /**
-     * Sends to peers of a channel and waits for their acknowledgements.
+     * Sends a gossip message to peers of a channel and collects their acknowledgements.
      *
-     * @return for each chosen peer an empty text if it acknowledged, else what went wrong; fails if fewer peers than {@link
-     *     SendCriteria#minimumAcknowledgements} fit
+     * @return for each chosen peer, an empty string if it has acknowledged, or else the error. The future fails if
+     *     fewer than {@link SendCriteria#minimumAcknowledgements} peers are eligible
      */
     public CompletableFuture<Map<RemotePeer, String>> send(GossipMessage message, SendCriteria criteria) {
         return runtime.begin((parts, acknowledged) -> criteria.send(parts.member(), message, acknowledged));
     }
 
-    /** Says which committed chaincodes are installed here; nothing happens if the channel is not joined. */
+    /** Announces the chaincodes that this peer can run in a channel. It does nothing if the channel is not joined. */
     public CompletableFuture<Void> updateChaincodes(ChannelId channel, List<Chaincode> chaincodes) {
         List<Chaincode> installed = List.copyOf(chaincodes);
         return inChannel(channel, joined -> {
@@ -185,14 +197,15 @@ public final class GossipPeer extends GossipMember {
                 .thenApply(done -> null);
     }
 
-    /** The peers of a channel that a condition selects. */
+    /** Returns the other live peers of a channel that satisfy a condition. */
     public CompletableFuture<List<ChannelPeer>> peers(ChannelId channel, Predicate<ChannelPeer> condition) {
         return peers(channel)
                 .thenApply(peers -> peers.stream().filter(condition).toList());
     }
 
     /**
-     * Tells when this peer begins (true) or ends (false) to lead its organisation in a channel, until the channel is left.
+     * Calls the listener with true when this peer becomes its organisation's leader in a channel, and with false when
+     * it gives up that role. The subscription ends when the channel is left.
      *
      * @throws IllegalStateException if the channel is not joined
      */
@@ -201,8 +214,8 @@ public final class GossipPeer extends GossipMember {
     }
 
     /**
-     * Tells of every block of a channel that becomes durable here from now on, in order, until the channel is left. {@link
-     * #block} has those before.
+     * Calls the listener with each block that is committed from now on, in order, until the channel is left. Use {@link
+     * #ledger} to begin at an earlier block.
      *
      * @throws IllegalStateException if the channel is not joined
      */
@@ -212,7 +225,7 @@ public final class GossipPeer extends GossipMember {
     }
 
     /**
-     * Tells the sequence of every configuration of a channel that takes effect, until the channel is left.
+     * Calls the listener with the sequence number of each new channel configuration, until the channel is left.
      *
      * @throws IllegalStateException if the channel is not joined
      */
@@ -222,8 +235,8 @@ public final class GossipPeer extends GossipMember {
     }
 
     /**
-     * Adds a page to an operations endpoint that shows the network as this peer sees it: {@code /} in a browser, {@code /network} as JSON.
-     * It tells numbers, hashes, ids and codes, never the content of a transaction.
+     * Adds this peer's view of the network to an operations endpoint, as a web page at {@code /} and as JSON at {@code
+     * /network}. The view shows heights, hashes, IDs and validation codes, but no transaction contents.
      */
     public void addPagesTo(Pages pages) {
         NetworkPage.addTo(
@@ -237,9 +250,9 @@ public final class GossipPeer extends GossipMember {
     }
 
     /**
-     * What an operator should see to, by component.
+     * Returns the reasons of the failed health checks, by component.
      *
-     * @deprecated use {@link #health}, which also says what to do
+     * @deprecated use {@link #health}, which also names the remedies
      */
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")

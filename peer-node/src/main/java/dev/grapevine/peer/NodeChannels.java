@@ -1,43 +1,22 @@
 package dev.grapevine.peer;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.discovery.NetworkMember;
-import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
-import dev.grapevine.ledger.commit.RocksLedger;
-import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
-import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.ledger.takeover.Takeover;
-import dev.grapevine.node.LoopCalls;
-import dev.grapevine.node.NodeResources;
-import dev.grapevine.peer.agreement.DisagreementFile;
 import dev.grapevine.peer.health.ChannelFaults;
-import dev.grapevine.peer.replication.ChannelSettings;
-import dev.grapevine.peer.replication.JoinedChannel;
-import dev.grapevine.peer.replication.PeerNode;
-import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.admin.ChannelAgreement;
-import dev.grapevine.proto.admin.MissingPrivateData;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
-import dev.grapevine.services.Leadership;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
-import dev.grapevine.state.CatchUpProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -61,14 +40,8 @@ final class NodeChannels implements ChannelAdministration {
     private static final int LANES = 8;
 
     private final LedgerDirectory ledgers;
-    private final ValidationSettings validation;
-    private final ConfiguredTrust trust;
+    private final ChannelWiring wiring;
     private final PeerOptions options;
-    private final AccessControl access;
-    private final PeerNode node;
-    private final Scheduler loop;
-    private final LoopCalls calls;
-    private final Executor services;
     private final Executor control;
     /** Runs joins and leaves in turn, so that a burst of them takes one thread. */
     private final Executor changes;
@@ -88,26 +61,11 @@ final class NodeChannels implements ChannelAdministration {
 
     private Consumer<ServedChannel> whenOpened = channel -> {};
 
-    NodeChannels(
-            LedgerDirectory ledgers,
-            ValidationSettings validation,
-            ConfiguredTrust trust,
-            PeerOptions options,
-            AccessControl access,
-            PeerNode node,
-            Scheduler loop,
-            LoopCalls calls,
-            NodeResources resources) {
-        this.ledgers = ledgers;
-        this.validation = validation;
-        this.trust = trust;
+    NodeChannels(ChannelWiring wiring, PeerOptions options, Executor control) {
+        this.ledgers = wiring.ledgers();
+        this.wiring = wiring;
         this.options = options;
-        this.access = access;
-        this.node = node;
-        this.loop = loop;
-        this.calls = calls;
-        this.services = resources.services();
-        this.control = resources.control();
+        this.control = control;
         this.changes = MoreExecutors.newSequentialExecutor(control);
         this.open = new ServedChannels(options.node().storage());
     }
@@ -120,7 +78,7 @@ final class NodeChannels implements ChannelAdministration {
     /** Opens every channel that this node, or a Go peer before it, had joined; one that cannot be opened is reported and left out. */
     synchronized void openAll() throws IOException {
         notTakenOver.putAll(
-                new Takeover(options.node().storage(), options.snapshots(), ledgers, validation).copyChains());
+                new Takeover(options.node().storage(), options.snapshots(), ledgers, wiring.validation()).copyChains());
         Queue<ChannelId> left = new ConcurrentLinkedQueue<>(ledgers.joined());
         CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(() -> openEach(left), control))
                         .limit(LANES)
@@ -161,7 +119,10 @@ final class NodeChannels implements ChannelAdministration {
 
     /** Begins to replicate a channel that there is a ledger of. One that cannot be opened is remembered with the reason. */
     private Verdict<ChannelId> open(ChannelId channel) {
-        Verdict<ChannelId> opened = openLedger(channel);
+        Verdict<ChannelId> opened = wiring.open(channel, served -> {
+            open.add(served);
+            whenOpened.accept(served);
+        });
         if (!opened.isAccepted() && open.fail(channel, opened.rejection().toString())) {
             log.error("Cannot open a channel; retrying: channel={} reason={}", channel, opened.rejection());
         }
@@ -236,7 +197,7 @@ final class NodeChannels implements ChannelAdministration {
                     if (ledgers.contains(channel)) {
                         ledgers.rejoin(channel, snapshot.metadata().last());
                     } else {
-                        ledgers.create(snapshot, validation);
+                        ledgers.create(snapshot, wiring.validation());
                     }
                 }))
                 .then(this::openJoined);
@@ -266,50 +227,6 @@ final class NodeChannels implements ChannelAdministration {
         }
     }
 
-    private Verdict<ChannelId> openLedger(ChannelId channel) {
-        RocksLedger ledger;
-        try {
-            ledger = ledgers.open(channel, loop, validation);
-        } catch (RuntimeException e) {
-            return Verdict.rejected("no-ledger", String.valueOf(e.getMessage()));
-        }
-        try {
-            return join(channel, ledger);
-        } catch (RuntimeException e) {
-            log.error("Cannot join a channel: channel={}", channel, e);
-            ledger.close();
-            return Verdict.rejected("joining-failed", e.toString());
-        }
-    }
-
-    private Verdict<ChannelId> join(ChannelId channel, RocksLedger ledger) {
-        Chain chain = ledger.chain();
-        Verdict<ChannelSettings> settings = chain.configBlock()
-                .map(block -> trust.open(channel, block))
-                .orElseGet(() -> trust.open(channel, chain.firstConfiguration(), chain.first() - 1));
-        if (!settings.isAccepted()) {
-            ledger.close();
-            return Verdict.rejected(settings.rejection());
-        }
-        ServedChannel served = new ServedChannel(ledger, services, trust.crypto(), access);
-        DisagreementFile disagreements =
-                DisagreementFile.in(options.node().storage().resolve("ledgers").resolve(channel.name()));
-        calls.await(() -> {
-            JoinedChannel joined =
-                    node.join(settings.value(), ledger, ledger.privateData().orElseThrow(), disagreements);
-            joined.lags().add(served::setLag);
-            return joined;
-        });
-        Runnable unusedUntilClosed =
-                ledger.onChange(() -> node.channel(channel).ifPresent(JoinedChannel::announceFirstBlock));
-        open.add(served);
-        whenOpened.accept(served);
-        if (!ledgers.marks().has(channel, Mark.UNJOINED)) {
-            var unused = PrivateDataTakeover.start(options.node().storage(), ledger, loop, control);
-        }
-        return Verdict.accepted(channel);
-    }
-
     @Override
     public CompletableFuture<Verdict<ChannelId>> leave(ChannelId channel) {
         return CompletableFuture.supplyAsync(() -> leaveNow(channel), changes);
@@ -327,7 +244,7 @@ final class NodeChannels implements ChannelAdministration {
         boolean unopened = open.unopened().containsKey(channel);
         Optional<ServedChannel> left = open.remove(channel);
         if (left.isPresent()) {
-            close(left.get());
+            wiring.close(left.get());
         } else if (!unopened && !wanted) {
             return Verdict.rejected(NOT_JOINED, "channel " + channel + " is not joined");
         }
@@ -338,16 +255,6 @@ final class NodeChannels implements ChannelAdministration {
             return Verdict.rejected(
                     "not-noted", "left " + channel + ", but only until the next start: " + e.getMessage());
         }
-    }
-
-    private void close(ServedChannel channel) {
-        calls.await(() -> {
-            node.leave(channel.id());
-            trust.close(channel.id());
-            node.revalidateIdentities();
-            return channel;
-        });
-        channel.ledger().close();
     }
 
     private static Verdict<ChannelId> beingRepaired(ChannelId channel) {
@@ -369,7 +276,7 @@ final class NodeChannels implements ChannelAdministration {
                 if (!paused) {
                     open.suspend(channel, "its ledger is being repaired");
                 }
-                served.ifPresent(this::close);
+                served.ifPresent(wiring::close);
             }
             return repair.run();
         } finally {
@@ -382,60 +289,12 @@ final class NodeChannels implements ChannelAdministration {
         }
     }
 
-    /** The addresses of the channel's live peers, or of all live peers if the channel is not open. */
-    List<String> addressesOfPeers(ChannelId channel) {
-        return calls.await(() -> node.channel(channel)
-                .map(joined -> joined.peers().stream().map(ChannelPeer::member))
-                .orElseGet(() -> node.discovery().alive().stream())
-                .map(NetworkMember::preferredEndpoint)
-                .toList());
-    }
-
-    @Override
-    public CompletableFuture<Optional<Leadership>> leadership(ChannelId channel) {
-        MspId own = options.node().identity().mspId();
-        return calls.ask(
-                () -> node.channel(channel).map(joined -> new Leadership(own, joined.leader(), joined.isLeader())));
-    }
-
-    @Override
-    public CompletableFuture<Optional<CatchUpProgress>> catchUp(ChannelId channel) {
-        return calls.ask(() -> node.channel(channel).flatMap(JoinedChannel::catchUp));
-    }
-
-    @Override
-    public CompletableFuture<Optional<ChannelAgreement>> agreement(ChannelId channel) {
-        return calls.ask(
-                () -> node.channel(channel).map(joined -> joined.agreement().report()));
-    }
-
-    @Override
-    public CompletableFuture<Optional<MissingPrivateData>> missingPrivateData(
-            ChannelId channel, boolean reconcile, int limit) {
-        return calls.ask(() -> node.privateData(channel).map(exchange -> {
-                    CompletableFuture<MissingPrivateData> listed = new CompletableFuture<>();
-                    if (reconcile) {
-                        exchange.reconcile();
-                    }
-                    exchange.list(limit, (missing, failure) -> {
-                        if (missing == null) {
-                            listed.completeExceptionally(failure);
-                        } else {
-                            listed.complete(missing);
-                        }
-                    });
-                    return listed;
-                }))
-                .thenCompose(listed -> listed.map(missing -> missing.thenApply(Optional::of))
-                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
-    }
-
     /** The reasons why channels do not run as they should. Takes some signature checks. */
     ChannelFaults faults() {
         Map<ChannelId, String> excluded = new TreeMap<>();
         open.names()
-                .forEach(channel -> trust.exclusion(
-                                channel, options.node().identity().serialized())
+                .forEach(channel -> wiring.trust()
+                        .exclusion(channel, options.node().identity().serialized())
                         .ifPresent(why -> excluded.put(channel, why.toString())));
         Map<ChannelId, String> failed = new TreeMap<>(notTakenOver);
         failed.putAll(unjoined);

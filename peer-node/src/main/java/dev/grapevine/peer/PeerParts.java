@@ -34,6 +34,8 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.services.ChannelAccess;
 import dev.grapevine.services.admin.LedgerOperations;
+import dev.grapevine.services.admin.LocalAdmin;
+import dev.grapevine.services.admin.PeerAdmin;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Clock;
@@ -63,6 +65,7 @@ final class PeerParts implements NodeParts {
     private final HostedChaincodes chaincodes;
     private final PeerPruning pruning;
     private final PeerVerification verification;
+    private final PeerAdmin admin;
     private final HealthWatch watch;
     private final List<ServerServiceDefinition> services;
 
@@ -83,16 +86,17 @@ final class PeerParts implements NodeParts {
         runtime.atEnd(ledgers::close);
         node = runtime.calls().await(() -> new PeerNode(ports(trust, transport), options.settings()));
         ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());
-        channels = new NodeChannels(
+        ChannelWiring wiring = new ChannelWiring(
                 ledgers,
                 validation(options, resources.workers()),
                 trust,
-                options,
+                options.node().storage(),
                 access,
                 node,
                 runtime.loop(),
                 runtime.calls(),
                 resources);
+        channels = new NodeChannels(wiring, options, resources.control());
         runtime.atEnd(channels::close);
         watch = new HealthWatch(runtime.loop(), node);
         PeerServices forClients = new PeerServices(
@@ -101,11 +105,15 @@ final class PeerParts implements NodeParts {
         pruning = new PeerPruning(channels.open(), options, resources.control());
         PeerBackup backup = options.services().backups().forPeer(options.node().storage(), ledgers);
         verification = new PeerVerification(channels.open(), options, meters, Instant::now, resources.control());
-        PeerRepair repair = new PeerRepair(options, ledgers, channels, verification);
+        LoopReports reports =
+                new LoopReports(node, runtime.calls(), options.node().identity().mspId());
+        PeerRepair repair = new PeerRepair(options, ledgers, channels, reports, verification);
         LedgerOperations operations = new LedgerOperations(
                 new PeerOperations(channels.open(), backup, pruning, verification, repair), resources.control());
         runtime.atEnd(operations::close);
-        services = forClients.all(chaincodes, operations, transport.tlsCertificateHash());
+        admin = new LocalAdmin(
+                channels.open(), channels, reports, chaincodes::statuses, operations, resources.services());
+        services = forClients.all(chaincodes, admin, transport.tlsCertificateHash());
     }
 
     private PeerPorts ports(ConfiguredTrust trust, GrpcTransport transport) {
@@ -185,8 +193,8 @@ final class PeerParts implements NodeParts {
         return pruning;
     }
 
-    PeerVerification verification() {
-        return verification;
+    PeerAdmin admin() {
+        return admin;
     }
 
     NodeChannels channels() {

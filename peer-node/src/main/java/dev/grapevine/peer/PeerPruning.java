@@ -1,7 +1,6 @@
 package dev.grapevine.peer;
 
 import dev.grapevine.ledger.commit.RocksLedger;
-import dev.grapevine.ledger.prune.PruneSummary;
 import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.peer.config.RetentionSettings;
 import dev.grapevine.proto.ChannelId;
@@ -53,22 +52,13 @@ final class PeerPruning {
 
     /** Carries out a request on the calling thread. */
     PruneResult run(PruneRequest request, Progress progress) throws IOException {
-        RocksLedger ledger = channels.find(request.getChannel())
-                .orElseThrow(() ->
-                        new IllegalArgumentException("this node is not in channel '" + request.getChannel() + "'"))
-                .ledger();
+        RocksLedger ledger = channels.require(request.getChannel()).ledger();
         long below = below(request, ledger.chain().height());
         Optional<Path> archive = archive(request.getArchive(), ledger.channel());
         Pruner pruner = ledger.pruner();
-        PruneSummary summary =
+        PruneResult pruned =
                 request.getDryRun() ? pruner.dryRun(below, progress) : pruner.prune(below, archive, progress);
-        return PruneResult.newBuilder()
-                .setFirstBefore(summary.from())
-                .setFirstAfter(summary.first())
-                .setTransactions(summary.transactions())
-                .setBlockBytes(summary.blockBytes())
-                .setHistoryBytes(summary.historyBytes())
-                .setRemainingBytes(summary.remainingBytes())
+        return pruned.toBuilder()
                 .setArchive(
                         archive.map(root -> root.resolve(request.getChannel()).toString())
                                 .orElse(""))

@@ -23,7 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Repairs the ledgers of a running peer. A damaged channel is closed meanwhile, and the others go on. */
-record PeerRepair(PeerOptions options, LedgerDirectory ledgers, NodeChannels channels, PeerVerification verification) {
+record PeerRepair(
+        PeerOptions options,
+        LedgerDirectory ledgers,
+        NodeChannels channels,
+        LoopReports reports,
+        PeerVerification verification) {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Other members are asked again after so many looks without progress, since gossip may have found them only now. */
@@ -69,7 +74,7 @@ record PeerRepair(PeerOptions options, LedgerDirectory ledgers, NodeChannels cha
                 Beginning.requireLater(beginning, channel);
             }
         }
-        List<String> members = channels.addressesOfPeers(channel);
+        List<String> members = reports.addressesOfPeers(channel);
         progress.announce(channel + " is closed during its repair; other channels go on");
         return channels.whileClosed(
                 channel, () -> Repairs.closed(options, ledgers, channel, request, members, progress));
@@ -81,7 +86,7 @@ record PeerRepair(PeerOptions options, LedgerDirectory ledgers, NodeChannels cha
         long deadline = System.nanoTime() + patience;
         long least = Long.MAX_VALUE;
         for (int idle = 0; ; idle++) {
-            MissingPrivateData missing = channels.missingPrivateData(
+            MissingPrivateData missing = reports.missingPrivateData(
                             ledger.channel(), idle % LOOKS_PER_REQUEST == 0, PrivateSalvage.MAX_LISTED)
                     .join()
                     .orElseThrow(() -> new IllegalStateException("channel " + ledger.channel() + " was closed"));

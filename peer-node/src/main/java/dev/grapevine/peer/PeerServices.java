@@ -30,7 +30,7 @@ import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.services.admin.AdminService;
-import dev.grapevine.services.admin.LedgerOperations;
+import dev.grapevine.services.admin.PeerAdmin;
 import dev.grapevine.services.admin.SnapshotService;
 import dev.grapevine.services.deliver.BlockEventService;
 import dev.grapevine.services.deliver.DeliverService;
@@ -97,8 +97,7 @@ record PeerServices(
     }
 
     /** @param tlsCertificateHash of the certificate that the peer's server presents */
-    List<ServerServiceDefinition> all(
-            HostedChaincodes chaincodes, LedgerOperations operations, ByteString tlsCertificateHash) {
+    List<ServerServiceDefinition> all(HostedChaincodes chaincodes, PeerAdmin admin, ByteString tlsCertificateHash) {
         ServiceSettings settings = options.services();
         ServedChannels channels = administration.open();
         VisiblePeers peers = new GossipedPeers(node, runtime.calls(), resources.services());
@@ -109,14 +108,12 @@ record PeerServices(
         services.add(GossipServer.forClients(
                 endorser(chaincodes, settings.endorserConcurrency()), Admission.limit(settings.endorserConcurrency())));
         services.add(GossipServer.forClients(blockEvents(boundToTls), Admission.limit(settings.deliverConcurrency())));
-        services.add(GossipServer.forClients(new SnapshotService(channels, access)));
+        services.add(GossipServer.forClients(new SnapshotService(channels, admin, access)));
         services.add(GossipServer.forClients(new AdminService(
                 channels,
-                administration,
+                admin,
                 access,
                 peers,
-                chaincodes::statuses,
-                operations,
                 MemberAdmin.Uses.of(runtime, new Roster(node)),
                 new AdminGate.Binding(boundToTls, tlsCertificateHash),
                 access.clock(),

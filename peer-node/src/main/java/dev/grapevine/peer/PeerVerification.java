@@ -15,6 +15,7 @@ import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.proto.admin.VerifyResult;
 import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.services.NotJoinedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
@@ -82,7 +83,7 @@ final class PeerVerification {
             }
         }
         if (request.hasChannel() && result.getLedgersCount() == 0) {
-            throw new IllegalArgumentException("this node is not in channel '" + request.getChannel() + "'");
+            throw new NotJoinedException(request.getChannel());
         }
         return result.addAllDamagedPackages(PackageFiles.damageIn(data)).build();
     }

@@ -7,6 +7,7 @@ import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,20 +17,26 @@ import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
 /**
- * To whom a message goes and how many must acknowledge it (Fabric's SendCriteria).
+ * Selects the receivers of {@link GossipPeer#send}, and says how many of them must acknowledge the message.
  *
- * @param minimumAcknowledgements successes to wait for; 0 to wait for none
- * @param maximumPeers how many peers it goes to at most
- * @param timeout for the acknowledgements
- * @param eligible which peers of the channel may get it
+ * @param channel the channel whose peers are considered
+ * @param minimumAcknowledgements the number of acknowledgements to wait for, which may be 0
+ * @param maximumPeers the maximum number of receivers
+ * @param timeout how long to wait for the acknowledgements
+ * @param eligible selects the peers that may receive the message; it runs on the event loop and must not block
  */
+@PublicApi
 public record SendCriteria(
         ChannelId channel,
         int minimumAcknowledgements,
         int maximumPeers,
         Duration timeout,
         Predicate<ChannelPeer> eligible) {
-    /** @throws IllegalArgumentException if the numbers contradict each other or no time is given */
+    /**
+     * Checks the criteria.
+     *
+     * @throws IllegalArgumentException if the minimum is negative or above the maximum, or the timeout is not positive
+     */
     public SendCriteria {
         if (minimumAcknowledgements < 0 || maximumPeers < minimumAcknowledgements) {
             throw new IllegalArgumentException("cannot wait for " + minimumAcknowledgements

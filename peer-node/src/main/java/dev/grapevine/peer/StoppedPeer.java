@@ -1,6 +1,8 @@
 package dev.grapevine.peer;
 
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
@@ -23,6 +25,8 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,10 +42,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the data directory of a peer that is not running, as Fabric's offline {@code peer node} commands do and with their error texts. Each
- * operation can be killed and repeated. The operations also apply to a Go peer's channels that have not been taken over yet, but only
- * {@link #handBack} writes into the Go peer's directories.
+ * Changes the data directory of a peer that is not running, as Fabric's offline {@code peer node} commands do and with
+ * their error texts. It is the offline counterpart of {@link GossipPeer#admin}, and its methods block.
+ *
+ * <p>Each operation can be killed and repeated. The operations also apply to a Go peer's channels that have not been
+ * taken over yet, but only {@code handBack} writes into the Go peer's directories.
  */
+@PublicApi
 public final class StoppedPeer {
     private static final Logger LOG = LoggerFactory.getLogger(StoppedPeer.class);
     private static final String BUSY = "as another peer node command is executing, wait for that command to complete"
@@ -82,6 +89,16 @@ public final class StoppedPeer {
     }
 
     /**
+     * Restores the backup of this number from the directory {@code backups}. A peer can then start on {@code target}.
+     *
+     * @throws IOException if the target is in use or not empty, or the backup is missing or damaged
+     */
+    public static void restore(Path backups, long number, Path target, Progress progress) throws IOException {
+        BackupDirectory directory = new BackupDirectory(backups);
+        new Restore(directory, directory.read(number)).into(target, progress);
+    }
+
+    /**
      * Runs an operation while the peer's data directory is locked.
      *
      * @throws IOException if a peer or another command is using the directory, or the operation fails
@@ -96,6 +113,7 @@ public final class StoppedPeer {
     }
 
     /** The same without the peer's identity, which no operation needs: as in Fabric, the commands work in a shell that is set up for a client. */
+    @Internal
     public static void change(PeerConfiguration configuration, Operation operation) throws IOException {
         change(
                 configuration.node().fileSystemPath(),
@@ -313,6 +331,7 @@ public final class StoppedPeer {
     }
 
     /** Prepares to hand private data back to the Go peer. The result is valid only while the operation runs. */
+    @Internal
     public HandBack handBack() throws IOException {
         HandBack handBack = new HandBack(takeover.folder());
         lock.claim();
@@ -320,6 +339,7 @@ public final class StoppedPeer {
     }
 
     /** Whether the Go peer's ledgers have the data format of Fabric v1, which only a Go peer can upgrade. */
+    @Internal
     public boolean hasFormatOfV1() throws IOException {
         return GoPeerSurvey.hasFormatOfV1(takeover.folder());
     }

@@ -13,7 +13,6 @@ import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
 import dev.grapevine.ledger.backup.BackupDirectory;
-import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.query.QueryExecution;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
@@ -103,7 +102,7 @@ class EarlierVersionsTest {
     private static void assertIntact(GossipPeer peer) throws IOException {
         VerifyRequest unlimited =
                 VerifyRequest.newBuilder().setMebibytesPerSecond(0).build();
-        assertThat(peer.parts().verification().run(unlimited, Progress.NONE).getLedgersList())
+        assertThat(peer.admin().verify(unlimited, Progress.NONE).join().getLedgersList())
                 .isNotEmpty()
                 .allSatisfy(ledger -> assertThat(ledger.getDamageList()).isEmpty());
     }
@@ -168,7 +167,7 @@ class EarlierVersionsTest {
         if (fromBackup) {
             Path old = Files.move(folder.resolve("node/data"), folder.resolve("old"));
             BackupDirectory backups = new BackupDirectory(old.resolve("backups"));
-            new Restore(backups, backups.read(1)).into(folder.resolve("node/data"), Progress.NONE);
+            StoppedPeer.restore(backups.root(), 1, folder.resolve("node/data"), Progress.NONE);
         }
         PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
         try (resources;

@@ -61,13 +61,7 @@ class ForkedPeerTest {
             assertThat(third.health().join()).isEmpty();
             assertThat(fourth.health().join()).isEmpty();
 
-            forked.parts()
-                    .channels()
-                    .open()
-                    .find(CHANNEL)
-                    .orElseThrow()
-                    .ledger()
-                    .rebuild(0);
+            forked.admin().rebuild(CHANNEL, 0).join();
 
             eventually(() -> assertThat(results(forked))
                     .containsExactly(Result.NOT_COMPARED, Result.SAME_COMMIT_HASH, Result.SAME_COMMIT_HASH));
@@ -99,7 +93,7 @@ class ForkedPeerTest {
     }
 
     private static List<Result> results(GossipPeer peer) {
-        return peer.parts().channels().agreement(CHANNEL).join().orElseThrow().getOrganisationsList().stream()
+        return peer.admin().status(CHANNEL).join().getAgreement().getOrganisationsList().stream()
                 .map(OrganisationAgreement::getResult)
                 .toList();
     }

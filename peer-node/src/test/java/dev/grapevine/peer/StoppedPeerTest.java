@@ -13,7 +13,6 @@ import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ValidationResult;
-import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.Keys;
@@ -23,7 +22,6 @@ import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
@@ -112,9 +110,9 @@ class StoppedPeerTest {
         try (GossipPeer peer = start()) {
             validated(peer, OTHER, 3);
             Block last = validated(peer, LAB, 30);
-            peer.parts()
-                    .verification()
-                    .run(VerifyRequest.newBuilder().setMebibytesPerSecond(0).build(), Progress.NONE);
+            peer.admin()
+                    .verify(VerifyRequest.newBuilder().setMebibytesPerSecond(0).build(), Progress.NONE)
+                    .join();
             return last;
         }
     }
@@ -217,20 +215,24 @@ class StoppedPeerTest {
     @Test
     void aRepairThatCannotBeginLeavesTheChannelOpen() throws IOException {
         takeOverAndFlush();
-        try (LedgerDirectory ledgers = LedgerDirectory.open(data.resolve("ledgers"), Meters.NONE);
-                GossipPeer peer = start()) {
+        try (GossipPeer peer = start()) {
             RocksLedger ledger = ledger(peer, LAB);
             eventually(() -> assertThat(ledger.privateData().orElseThrow().hasListedAllMissing())
                     .isTrue());
             ledger.pruner().prune(5, Optional.empty(), Progress.NONE);
             Files.delete(file(LAB, "history"));
-            PeerParts parts = peer.parts();
-            PeerRepair repair = new PeerRepair(options(), ledgers, parts.channels(), parts.verification());
+
             RepairRequest.Builder request = RepairRequest.newBuilder().setChannel("lab");
 
-            assertThat(repair.run(request.build(), Progress.NONE).getLedgers(0).getFailure())
+            assertThat(peer.admin()
+                            .repair(request.build(), Progress.NONE)
+                            .join()
+                            .getLedgers(0)
+                            .getFailure())
                     .contains("was pruned");
-            assertThat(repair.run(request.setSnapshot(folder.toString()).build(), Progress.NONE)
+            assertThat(peer.admin()
+                            .repair(request.setSnapshot(folder.toString()).build(), Progress.NONE)
+                            .join()
                             .getLedgers(0)
                             .getFailure())
                     .contains(folder.toString());

@@ -1,9 +1,12 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
 import java.util.function.Consumer;
 
 /** Receives the progress of a long operation, and cancels the operation when nobody wants its result any more. */
 @FunctionalInterface
+@PublicApi
 public interface Progress {
     /** Ignores the progress and never cancels. */
     Progress NONE = status -> {};
@@ -17,6 +20,7 @@ public interface Progress {
     void report(String status);
 
     /** Passes on only the announcements, and never cancels. */
+    @Internal
     static Progress announcing(Consumer<String> listener) {
         return new Progress() {
             @Override

@@ -1,6 +1,7 @@
 package dev.grapevine.services;
 
 import dev.grapevine.chaincode.proposal.JoinedChannels;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.proto.ChannelId;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The channels that this node has open, and why it has not opened others that it is in. Safe from any thread. */
@@ -72,12 +74,26 @@ public final class ServedChannels implements JoinedChannels {
     }
 
     /**
+     * A channel for administrators.
+     *
+     * @throws NotJoinedException if this node is not in the channel
+     * @throws NoStateException if this node cannot open it
+     */
+    public ServedChannel require(String name) {
+        return lookUp(name, NoStateException::new).orElseThrow(() -> new NotJoinedException(name));
+    }
+
+    /**
      * A channel for clients.
      *
      * @throws StatusRuntimeException if this node is in the channel and cannot open it: "no such channel" would look final to clients
      */
     @Override
     public Optional<ServedChannel> find(String name) {
+        return lookUp(name, why -> Status.UNAVAILABLE.withDescription(why).asRuntimeException());
+    }
+
+    private Optional<ServedChannel> lookUp(String name, Function<String, RuntimeException> unavailable) {
         if (!ChannelId.isLegal(name)) {
             return Optional.empty();
         }
@@ -85,10 +101,8 @@ public final class ServedChannels implements JoinedChannels {
         @Nullable String why = unopened.get(channel);
         Optional<ServedChannel> found = find(channel);
         if (found.isEmpty() && why != null) {
-            throw Status.UNAVAILABLE
-                    .withDescription("this peer is in channel '" + name + "' and cannot open it: "
-                            + why.replace(storage + File.separator, ""))
-                    .asRuntimeException();
+            throw unavailable.apply("this peer is in channel '" + name + "' and cannot open it: "
+                    + why.replace(storage + File.separator, ""));
         }
         return found;
     }

@@ -15,7 +15,11 @@ import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.time.EventLoop;
+import dev.grapevine.services.admin.LedgerOperations;
+import dev.grapevine.services.admin.LocalAdmin;
+import dev.grapevine.services.admin.PeerAdmin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,6 +121,13 @@ public final class RecordedLedger implements AutoCloseable {
         check.run();
         settled.orTimeout(60, TimeUnit.SECONDS).join();
         unsubscribe.run();
+    }
+
+    /** The administration of this peer, whose only chaincode is "shop". */
+    public PeerAdmin admin(LedgerOperations operations) {
+        List<ChaincodeStatus> shop =
+                List.of(ChaincodeStatus.newBuilder().setName("shop").build());
+        return new LocalAdmin(channels, peer, peer, channel -> shop, operations, executor);
     }
 
     /** The two threads on which the ledger is read. */

@@ -37,7 +37,8 @@ import org.hyperledger.fabric.protos.peer.Response;
  * The rest of a peer, as a test of its services scripts it. Callers say what they are: "admin", "member" or "reader"; everybody but the
  * stranger may use a channel.
  */
-public final class ScriptedPeer implements ChannelAdministration, AccessControl, VisiblePeers, ApplicationChaincodes {
+public final class ScriptedPeer
+        implements ChannelAdministration, ChannelReports, AccessControl, VisiblePeers, ApplicationChaincodes {
     public static final PkiId LEADER = new PkiId(ByteString.copyFromUtf8("who leads"));
 
     /** Admits proposals of any age. */

@@ -21,6 +21,7 @@ import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.admin.AdminService;
 import dev.grapevine.services.admin.LedgerOperations;
+import dev.grapevine.services.admin.LocalAdmin;
 import dev.grapevine.services.deliver.BlockEventService;
 import dev.grapevine.services.deliver.DeliverService;
 import dev.grapevine.services.discovery.DiscoveryService;
@@ -215,13 +216,13 @@ final class Clients {
 
     /** The part of an administrator's request beside its challenge. */
     static Target administration() {
+        LedgerOperations operations =
+                new LedgerOperations((wanted, progress) -> OperationReport.getDefaultInstance(), Runnable::run);
         AdminService service = new AdminService(
                 CHANNELS,
-                CHANNEL,
+                new LocalAdmin(CHANNELS, CHANNEL, CHANNEL, channel -> List.of(), operations, Runnable::run),
                 CHANNEL,
                 NOBODY,
-                channel -> List.of(),
-                new LedgerOperations((wanted, progress) -> OperationReport.getDefaultInstance(), Runnable::run),
                 new MemberAdmin.Uses(
                         wanted -> CompletableFuture.completedFuture(Map.of()), (wanted, mayStay, client) -> {}),
                 new AdminGate.Binding(false, ByteString.EMPTY),

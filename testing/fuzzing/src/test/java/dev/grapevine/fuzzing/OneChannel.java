@@ -8,6 +8,7 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
+import dev.grapevine.services.ChannelReports;
 import dev.grapevine.services.Leadership;
 import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.state.CatchUpProgress;
@@ -21,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.Block;
 
 /** A peer with one channel of two blocks, in which everybody may do everything. It lives as long as the process. */
-final class OneChannel implements ChannelAdministration, AccessControl {
+final class OneChannel implements ChannelAdministration, ChannelReports, AccessControl {
     final RecordedLedger ledger;
 
     OneChannel() {

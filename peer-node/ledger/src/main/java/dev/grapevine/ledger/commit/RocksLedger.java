@@ -371,6 +371,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         pruner.cancel();
         store.close();
         pruner.close();
+        snapshots.close();
         changed();
     }
 }

@@ -31,6 +31,10 @@ public final class SnapshotExport implements AutoCloseable {
         this.writer = OnDemandThread.named("ledger-snapshots");
     }
 
+    Path directory(ChannelId channel, long block) {
+        return folders.of(channel, block);
+    }
+
     boolean isWritten(ChannelId channel, long block) {
         return folders.exists(channel, block);
     }

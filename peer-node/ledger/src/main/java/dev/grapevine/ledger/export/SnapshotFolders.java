@@ -26,7 +26,7 @@ public final class SnapshotFolders {
         return folders;
     }
 
-    private Path of(ChannelId channel, long block) {
+    Path of(ChannelId channel, long block) {
         return completed.resolve(channel.name()).resolve(Long.toUnsignedString(block));
     }
 

@@ -12,8 +12,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +44,9 @@ public final class SnapshotRequests {
     private final SnapshotExport export;
     private final Path folder;
     private final NavigableSet<Long> pending = new TreeSet<>(Long::compareUnsigned);
+
+    /** The callers of {@link #takeNow} whose snapshots are being written, by block. */
+    private final Map<Long, CompletableFuture<Path>> awaited = new ConcurrentHashMap<>();
 
     /** @param folder where requests are kept, on the same disk as the chain */
     public SnapshotRequests(
@@ -118,6 +126,7 @@ public final class SnapshotRequests {
 
     private void forget(long block) {
         pending.remove(block);
+        Optional.ofNullable(awaited.remove(block)).ifPresent(caller -> report(block, caller));
         try {
             ChannelFolders.delete(request(block));
         } catch (IOException e) {
@@ -127,6 +136,37 @@ public final class SnapshotRequests {
                     request(block),
                     e);
         }
+    }
+
+    private void report(long block, CompletableFuture<Path> caller) {
+        if (export.isWritten(channel, block)) {
+            caller.complete(export.directory(channel, block));
+        } else {
+            caller.completeExceptionally(
+                    new IOException("the snapshot cannot be written; the peer's log has the cause"));
+        }
+    }
+
+    /**
+     * Takes a snapshot at the last committed block. The future has its directory, and completes while commits wait.
+     *
+     * @throws IllegalStateException if {@link #submit} refuses it
+     */
+    public CompletableFuture<Path> takeNow() {
+        return state.betweenCommits(() -> {
+            Verdict<Long> block = submit(0);
+            if (!block.isAccepted()) {
+                throw new IllegalStateException(block.rejection().detail());
+            }
+            return awaited.computeIfAbsent(block.value(), number -> new CompletableFuture<>());
+        });
+    }
+
+    /** Fails the futures of {@link #takeNow} after the database has been closed. The requests stay on disk. */
+    public void close() {
+        state.exclusively(() -> awaited.values()
+                .forEach(caller -> caller.completeExceptionally(new CancellationException(
+                        "the ledger of channel " + channel + " was closed before its snapshot was written"))));
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.proto.admin.PruneResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,12 +95,13 @@ final class Headroom {
      *
      * @param archivedBytes the size of the blocks without compression, as an archive has them
      */
-    void requireFor(PruneSummary blocks, long archivedBytes) throws IOException {
-        long history = blocks.historyBytes();
-        long copied = history + (isArchiveOnSameDisk ? archived(blocks, archivedBytes) : 0);
+    void requireFor(PruneResult blocks, long archivedBytes) throws IOException {
+        long history = blocks.getHistoryBytes();
+        long copied = history
+                + (isArchiveOnSameDisk ? archived(blocks.getFirstAfter() - blocks.getFirstBefore(), archivedBytes) : 0);
         // The history goes through the WAL into tables. Much of it sets off flushes and compactions.
         long rewritten = history > MIB ? history + footprint.ofFlush() + footprint.ofCompaction(Table.HISTORY) : 0;
-        boolean isWorthwhile = copied * WORTHWHILE <= blocks.blockBytes();
+        boolean isWorthwhile = copied * WORTHWHILE <= blocks.getBlockBytes();
         require(
                 directory,
                 isWorthwhile ? withReserve(copied + rewritten) : copied + rewritten + RESERVE,
@@ -109,15 +111,15 @@ final class Headroom {
     }
 
     /** Fails if a slice no longer fits, as when another process has taken the space, or the archive's disk is full. */
-    void requireForSlice(PruneSummary slice, long archivedBytes) throws IOException {
+    void requireForSlice(int blocks, long historyBytes, long archivedBytes) throws IOException {
         if (archive.isPresent()) {
-            require(archive.get(), archived(slice, archivedBytes) + RESERVE / 2, "for the archive");
+            require(archive.get(), archived(blocks, archivedBytes) + RESERVE / 2, "for the archive");
         }
-        require(directory, withReserve(slice.historyBytes()), "for its own writes");
+        require(directory, withReserve(historyBytes), "for its own writes");
     }
 
-    private static long archived(PruneSummary blocks, long bytes) {
-        return bytes + (blocks.first() - blocks.from()) * FILE_OVERHEAD;
+    private static long archived(long blocks, long bytes) {
+        return bytes + blocks * FILE_OVERHEAD;
     }
 
     private void require(Path where, long needed, String purpose) throws IOException {

@@ -12,6 +12,7 @@ import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.PruneResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ public final class Pruner implements AutoCloseable {
     }
 
     /** Reads the blocks that {@link #prune} would remove, and changes nothing. */
-    public PruneSummary dryRun(long below, Progress progress) throws IOException {
+    public PruneResult dryRun(long below, Progress progress) throws IOException {
         return inTurn(below, () -> new Pass(chain.first(), below, progress).run(Long.MAX_VALUE, slice -> {}));
     }
 
@@ -83,11 +84,11 @@ public final class Pruner implements AutoCloseable {
      * @throws IllegalStateException if the ledger cannot be pruned at present
      * @throws IOException if the archive cannot be written, or the next step would fill a disk
      */
-    public PruneSummary prune(long below, Optional<Path> archive, Progress progress) throws IOException {
+    public PruneResult prune(long below, Optional<Path> archive, Progress progress) throws IOException {
         return prune(below, archive, progress, Headroom.DISK);
     }
 
-    PruneSummary prune(long below, Optional<Path> archive, Progress progress, ToLongFunction<Path> disk)
+    PruneResult prune(long below, Optional<Path> archive, Progress progress, ToLongFunction<Path> disk)
             throws IOException {
         return inTurn(below, () -> {
             Removal removal = new Removal(
@@ -95,29 +96,23 @@ public final class Pruner implements AutoCloseable {
                             ? Optional.of(BlockArchive.open(archive.get(), channel, store.base()))
                             : Optional.empty(),
                     new Headroom(store, chain, archive.map(root -> root.resolve(channel.name())), disk));
-            PruneSummary removed = removal.run(below, progress);
+            PruneResult removed = removal.run(below, progress);
             long remaining = footprint.blobBytes();
             LOG.info(
                     "Pruned blocks: channel={} blocks={} bytes={} firstBlock={}",
                     channel,
-                    removed.first() - removed.from(),
-                    removed.blockBytes(),
-                    removed.first());
-            return new PruneSummary(
-                    removed.from(),
-                    removed.first(),
-                    removed.transactions(),
-                    removed.blockBytes(),
-                    removed.historyBytes(),
-                    remaining);
+                    removed.getFirstAfter() - removed.getFirstBefore(),
+                    removed.getBlockBytes(),
+                    removed.getFirstAfter());
+            return removed.toBuilder().setRemainingBytes(remaining).build();
         });
     }
 
     private interface Job {
-        PruneSummary run() throws IOException;
+        PruneResult run() throws IOException;
     }
 
-    private PruneSummary inTurn(long below, Job job) throws IOException {
+    private PruneResult inTurn(long below, Job job) throws IOException {
         requireReady();
         long last = chain.height() - 1;
         if (Long.compareUnsigned(below, last) > 0) {
@@ -174,7 +169,7 @@ public final class Pruner implements AutoCloseable {
         }
 
         /** Goes on until at least so many more stored bytes are read, and returns the sums since the beginning. */
-        PruneSummary run(long bytes, SliceAction action) throws IOException {
+        PruneResult run(long bytes, SliceAction action) throws IOException {
             for (long left = bytes; next < below && left > 0; ) {
                 progress.report((next - from) + " of " + (below - from) + " blocks done");
                 Slice slice = read(left);
@@ -190,8 +185,14 @@ public final class Pruner implements AutoCloseable {
             return summary();
         }
 
-        PruneSummary summary() {
-            return new PruneSummary(from, next, transactions, blockBytes, historyBytes, 0);
+        PruneResult summary() {
+            return PruneResult.newBuilder()
+                    .setFirstBefore(from)
+                    .setFirstAfter(next)
+                    .setTransactions(transactions)
+                    .setBlockBytes(blockBytes)
+                    .setHistoryBytes(historyBytes)
+                    .build();
         }
 
         private Slice read(long enough) {
@@ -223,7 +224,7 @@ public final class Pruner implements AutoCloseable {
         }
 
         /** On a nearly full disk, the blocks go one blob file at a time, and only if all that is copied out of that file fits. */
-        PruneSummary run(long below, Progress progress) throws IOException {
+        PruneResult run(long below, Progress progress) throws IOException {
             Optional<RuntimeException> failure = store.writeFailure();
             if (failure.isPresent()) {
                 throw new IOException(Printable.reason(failure.get()) + ". Pruning is possible once writes resume");
@@ -246,7 +247,7 @@ public final class Pruner implements AutoCloseable {
                     long rest = footprint.restOfOldestBlobFile();
                     bytes = rest == 0 ? Long.MAX_VALUE : Math.max(rest, SLICE_BYTES);
                     Pass trial = new Pass(pass.next, below, Progress.NONE);
-                    PruneSummary blocks = trial.run(bytes, slice -> {});
+                    PruneResult blocks = trial.run(bytes, slice -> {});
                     room.requireFor(blocks, trial.expandedBytes);
                 }
                 pass.run(bytes, this);
@@ -283,15 +284,7 @@ public final class Pruner implements AutoCloseable {
         @Override
         public void take(Slice slice) throws IOException {
             long first = slice.blocks().get(0).getHeader().getNumber();
-            room.requireForSlice(
-                    new PruneSummary(
-                            first,
-                            first + slice.blocks().size(),
-                            0,
-                            slice.bytes(),
-                            slice.history().bytes(),
-                            0),
-                    slice.expandedBytes());
+            room.requireForSlice(slice.blocks().size(), slice.history().bytes(), slice.expandedBytes());
             if (archive.isPresent()) {
                 for (Block block : slice.blocks()) {
                     archive.get().add(block);

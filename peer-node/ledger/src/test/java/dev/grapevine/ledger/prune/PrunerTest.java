@@ -30,6 +30,7 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.PruneResult;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.File;
 import java.io.IOException;
@@ -155,7 +156,7 @@ class PrunerTest {
         return ledger.pruner();
     }
 
-    private PruneSummary pruneAll() throws IOException {
+    private PruneResult pruneAll() throws IOException {
         return pruner().prune(ledger.height() - 1, Optional.empty(), Progress.NONE);
     }
 
@@ -182,12 +183,12 @@ class PrunerTest {
         commit(shop().write("key", LARGE));
         List<KeyModification> before = history();
 
-        PruneSummary summary = pruneAll();
+        PruneResult summary = pruneAll();
         reopen();
 
         assertThat(ledger.first()).isEqualTo(5);
         assertThat(history()).hasSize(4).isEqualTo(before);
-        assertThat(summary.historyBytes()).isBetween(3000L, 3200L);
+        assertThat(summary.getHistoryBytes()).isBetween(3000L, 3200L);
     }
 
     @Test
@@ -243,17 +244,14 @@ class PrunerTest {
         // Blocks that stay now share a file with the pruned ones.
         reopen();
 
-        PruneSummary predicted = pruner().dryRun(8, Progress.NONE);
+        PruneResult predicted = pruner().dryRun(8, Progress.NONE);
 
         assertThat(ledger.chain().verify().blocks()).isEqualTo(9);
         assertThat(bytesOfBlockFiles()).isGreaterThan(5 << 20);
-        PruneSummary pruned = pruneAll();
-        assertThat(pruned)
-                .usingRecursiveComparison()
-                .ignoringFields("remainingBytes")
-                .isEqualTo(predicted);
-        assertThat(pruned.transactions()).isEqualTo(8);
-        assertThat(pruned.remainingBytes()).isLessThan(10_000);
+        PruneResult pruned = pruneAll();
+        assertThat(pruned.toBuilder().clearRemainingBytes().build()).isEqualTo(predicted);
+        assertThat(pruned.getTransactions()).isEqualTo(8);
+        assertThat(pruned.getRemainingBytes()).isLessThan(10_000);
         // RocksDB deletes files in the background, and closing waits for that.
         ledger.close();
         assertThat(bytesOfBlockFiles()).isLessThan(10_000);
@@ -276,7 +274,8 @@ class PrunerTest {
 
         assertThat(ledger.first()).isEqualTo(6);
         assertThat(ledger.chain().verify().blocks()).isEqualTo(2);
-        assertThat(pruner().prune(7, archive, Progress.NONE).remainingBytes()).isLessThan(10_000);
+        assertThat(pruner().prune(7, archive, Progress.NONE).getRemainingBytes())
+                .isLessThan(10_000);
         for (int number = 0; number < 7; number++) {
             assertThat(Block.parseFrom(Files.readAllBytes(folder.resolve("archive/handmade/" + number + ".block"))))
                     .isEqualTo(Block.parseFrom(blocks.get(number)));
@@ -355,7 +354,7 @@ class PrunerTest {
         commit(shop());
         reopen();
 
-        assertThat(pruner().dryRun(5, Progress.NONE).blockBytes()).isBetween(30_000L, bytesOfBlockFiles());
+        assertThat(pruner().dryRun(5, Progress.NONE).getBlockBytes()).isBetween(30_000L, bytesOfBlockFiles());
         assertThatThrownBy(() -> pruneWithFree(20, 1, Optional.of(folder.resolve("archive"))))
                 .hasMessageContaining("needs 26 MiB");
         pruneWithFree(1, 1, Optional.empty());

@@ -1,17 +1,13 @@
 package dev.grapevine.services.admin;
 
-import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
-import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the long operations that administrators start on a peer's ledgers, one at a time, and streams their progress and result to the caller.
- * An operation is cancelled at its next progress report when the caller disconnects or the peer stops.
+ * Runs the long operations on a peer's ledgers, one at a time. An operation ends at its next progress report when its
+ * future is cancelled or the peer stops.
  */
 public final class LedgerOperations implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LedgerOperations.class);
@@ -52,19 +48,32 @@ public final class LedgerOperations implements AutoCloseable {
         this.control = control;
     }
 
-    /** Starts the operation of an administrator who has been admitted. */
-    void run(LedgerOperation wanted, StreamObserver<OperationReport> client) {
-        if (stopping) {
-            client.onError(Status.UNAVAILABLE.withDescription(STOPPING).asRuntimeException());
-        } else if (turn.tryAcquire()) {
-            running = wanted.getKindCase().name().toLowerCase(Locale.ROOT);
-            Call call = new Call(running, client);
-            control.execute(() -> call.run(wanted));
-        } else {
-            client.onError(Status.FAILED_PRECONDITION
-                    .withDescription("another operation is running on this peer: " + running + "; try again later")
-                    .asRuntimeException());
+    /** Starts an operation, unless another one is running. */
+    CompletableFuture<OperationReport> run(LedgerOperation wanted, Progress listener) {
+        if (!turn.tryAcquire()) {
+            return CompletableFuture.failedFuture(
+                    stopping
+                            ? new CancellationException(STOPPING)
+                            : new IllegalStateException(
+                                    "another operation is running on this peer: " + running + "; try again later"));
         }
+        running = wanted.getKindCase().name().toLowerCase(Locale.ROOT);
+        Call call = new Call(running, listener);
+        try {
+            // The check follows the turn, so that close() either waits for this operation or prevents it.
+            call.requireWanted();
+            control.execute(() -> call.run(wanted));
+        } catch (RuntimeException e) {
+            call.fail(e);
+        }
+        return call.outcome;
+    }
+
+    /** Begins a chain of futures with a value, or with a cancellation once the peer is stopping. */
+    <T> CompletableFuture<T> unlessStopping(T value) {
+        return stopping
+                ? CompletableFuture.failedFuture(new CancellationException(STOPPING))
+                : CompletableFuture.completedFuture(value);
     }
 
     /** Cancels the running operation and waits for its end. */
@@ -83,69 +92,62 @@ public final class LedgerOperations implements AutoCloseable {
     }
 
     private final class Call implements Progress {
+        private final CompletableFuture<OperationReport> outcome = new CompletableFuture<>();
         private final String name;
-        private final StreamObserver<OperationReport> client;
+        private final Progress listener;
         private long nextReport = System.nanoTime();
-        private volatile boolean cancelled;
 
-        Call(String name, StreamObserver<OperationReport> client) {
+        Call(String name, Progress listener) {
             this.name = name;
-            this.client = client;
-            if (client instanceof ServerCallStreamObserver<?> stream) {
-                stream.setOnCancelHandler(() -> cancelled = true);
-            }
-        }
-
-        void run(LedgerOperation wanted) {
-            log.info("Operation started: operation={}", name);
-            try {
-                OperationReport result = inTurn(wanted);
-                log.info("Operation completed: operation={}", name);
-                client.onNext(result);
-                client.onCompleted();
-            } catch (CancellationException e) {
-                fail(Status.UNAVAILABLE, e);
-            } catch (IllegalArgumentException e) {
-                fail(Status.INVALID_ARGUMENT, e);
-            } catch (IOException | UncheckedIOException | IllegalStateException | LedgerException e) {
-                fail(Status.FAILED_PRECONDITION, e);
-            } catch (RuntimeException e) {
-                log.error("Internal error in an operation; please report this bug: operation={}", name, e);
-                fail(Status.INTERNAL, e);
-            }
+            this.listener = listener;
         }
 
         /** The turn ends before the caller gets the outcome, so that the caller can start the next operation at once. */
-        private OperationReport inTurn(LedgerOperation wanted) throws IOException {
+        void run(LedgerOperation wanted) {
+            log.info("Operation started: operation={}", name);
+            OperationReport result;
             try {
-                return work.run(wanted, this);
-            } finally {
-                turn.release();
+                result = work.run(wanted, this);
+            } catch (IOException | RuntimeException e) {
+                fail(e);
+                return;
+            } catch (Error e) {
+                fail(e);
+                throw e;
             }
+            turn.release();
+            log.info("Operation completed: operation={}", name);
+            outcome.complete(result);
         }
 
-        private void fail(Status status, Exception cause) {
-            String reason = Printable.reason(cause);
-            log.warn("Operation failed: operation={} reason={}", name, Printable.of(reason));
-            client.onError(status.withDescription(reason).asRuntimeException());
+        void fail(Throwable cause) {
+            turn.release();
+            if (AdminFailures.isExpected(cause)) {
+                log.warn("Operation failed: operation={} reason={}", name, Printable.of(Printable.reason(cause)));
+            } else {
+                log.error("Internal error in an operation; please report this bug: operation={}", name, cause);
+            }
+            outcome.completeExceptionally(cause);
         }
 
         @Override
         public void announce(String text) {
             log.info("{}", Printable.of(text));
-            client.onNext(OperationReport.newBuilder().setAnnouncement(text).build());
+            listener.announce(text);
         }
 
-        /** A caller that does not read misses reports, so that they never pile up in memory. */
+        void requireWanted() {
+            if (stopping || outcome.isDone()) {
+                throw new CancellationException(stopping ? STOPPING : "the caller has cancelled it or disconnected");
+            }
+        }
+
         @Override
         public void report(String status) {
-            if (stopping || cancelled) {
-                throw new CancellationException(stopping ? STOPPING : "the caller has disconnected");
-            }
-            boolean ready = !(client instanceof ServerCallStreamObserver<?> stream) || stream.isReady();
-            if (ready && System.nanoTime() - nextReport >= 0) {
+            requireWanted();
+            if (System.nanoTime() - nextReport >= 0) {
                 nextReport = System.nanoTime() + REPORT_INTERVAL_NANOS;
-                client.onNext(OperationReport.newBuilder().setProgress(status).build());
+                listener.report(status);
             }
         }
     }

@@ -4,18 +4,22 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.grapevine.crypto.policy.SignedData;
-import dev.grapevine.ledger.export.SnapshotRequests;
+import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.RefusalTexts;
-import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.peer.QueryPendingSnapshotsResponse;
 import org.hyperledger.fabric.protos.peer.SignedSnapshotRequest;
@@ -29,90 +33,97 @@ import org.hyperledger.fabric.protos.peer.SnapshotRequest;
  */
 public final class SnapshotService extends SnapshotGrpc.SnapshotImplBase {
     private final ServedChannels channels;
+    private final PeerAdmin admin;
     private final AccessControl access;
 
-    public SnapshotService(ServedChannels channels, AccessControl access) {
+    public SnapshotService(ServedChannels channels, PeerAdmin admin, AccessControl access) {
         this.channels = channels;
+        this.admin = admin;
         this.access = access;
     }
 
     @Override
     public void generate(SignedSnapshotRequest signed, StreamObserver<Empty> client) {
-        request(signed, client, (snapshots, block) -> snapshots.submit(block));
+        request(signed, client, admin::requestSnapshot);
     }
 
     @Override
     public void cancel(SignedSnapshotRequest signed, StreamObserver<Empty> client) {
-        request(signed, client, (snapshots, block) -> snapshots.cancel(block));
+        request(signed, client, admin::cancelSnapshot);
     }
 
     /** A change of the requests for the snapshot after a block. */
     private interface Action {
-        Verdict<Long> take(SnapshotRequests snapshots, long block);
+        CompletableFuture<Verdict<Long>> take(ChannelId channel, long block);
     }
 
     private void request(SignedSnapshotRequest signed, StreamObserver<Empty> client, Action action) {
-        answer(
+        respond(
                 client,
                 parse(signed, SnapshotRequest.getDefaultInstance())
-                        .then(request -> snapshots(signed, request.getSignatureHeader(), request.getChannelId())
-                                .then(snapshots -> action.take(snapshots, request.getBlockNumber())))
-                        .map(block -> Empty.getDefaultInstance()));
+                        .thenCompose(request -> action.take(
+                                admit(signed, request.getSignatureHeader(), request.getChannelId()),
+                                request.getBlockNumber()))
+                        .thenApply(SnapshotService::accepted));
+    }
+
+    private static Empty accepted(Verdict<Long> change) {
+        if (!change.isAccepted()) {
+            throw refusal(change.rejection().detail());
+        }
+        return Empty.getDefaultInstance();
     }
 
     @Override
     public void queryPendings(SignedSnapshotRequest signed, StreamObserver<QueryPendingSnapshotsResponse> client) {
-        answer(
+        respond(
                 client,
                 parse(signed, SnapshotQuery.getDefaultInstance())
-                        .then(query -> snapshots(signed, query.getSignatureHeader(), query.getChannelId()))
-                        .map(snapshots -> QueryPendingSnapshotsResponse.newBuilder()
-                                .addAllBlockNumbers(snapshots.pending())
+                        .thenApply(query -> admit(signed, query.getSignatureHeader(), query.getChannelId()))
+                        .thenCompose(admin::pendingSnapshots)
+                        .thenApply(blocks -> QueryPendingSnapshotsResponse.newBuilder()
+                                .addAllBlockNumbers(blocks)
                                 .build()));
     }
 
-    private static <M extends Message> Verdict<M> parse(SignedSnapshotRequest signed, M empty) {
+    private static <M extends Message> CompletableFuture<M> parse(SignedSnapshotRequest signed, M empty) {
         try {
-            return Verdict.accepted(BoundedParser.parse(signed.getRequest(), empty));
+            return CompletableFuture.completedFuture(BoundedParser.parse(signed.getRequest(), empty));
         } catch (InvalidProtocolBufferException e) {
-            return Verdict.rejected("malformed", "failed to unmarshal snapshot request: " + e.getMessage());
+            return CompletableFuture.failedFuture(refusal("failed to unmarshal snapshot request: " + e.getMessage()));
         }
     }
 
-    private Verdict<SnapshotRequests> snapshots(SignedSnapshotRequest signed, SignatureHeader header, String channel) {
+    private ChannelId admit(SignedSnapshotRequest signed, SignatureHeader header, String channel) {
         if (header.getCreator().isEmpty()) {
-            return Verdict.rejected("anonymous", "missing signature header");
+            throw refusal("missing signature header");
         }
-        Optional<Rejection> refusal = access.checkLocal(
+        Optional<Rejection> denied = access.checkLocal(
                 LocalRole.ADMIN, new SignedData(header.getCreator(), signed.getRequest(), signed.getSignature()));
-        if (refusal.isPresent()) {
-            return Verdict.rejected("access-denied", RefusalTexts.ofLocalRequest(LocalRole.ADMIN, refusal.get()));
+        if (denied.isPresent()) {
+            throw refusal(RefusalTexts.ofLocalRequest(LocalRole.ADMIN, denied.get()));
         }
         if (channel.isEmpty()) {
-            return Verdict.rejected("no-channel", "missing channel ID");
+            throw refusal("missing channel ID");
         }
         return channels.find(channel)
-                .map(SnapshotService::requests)
-                .orElseGet(() -> Verdict.rejected("no-channel", "cannot find ledger for channel " + channel));
+                .orElseThrow(() -> refusal("cannot find ledger for channel " + channel))
+                .id();
     }
 
-    /** Refused if this peer does not keep the state that belongs in a snapshot. */
-    private static Verdict<SnapshotRequests> requests(ServedChannel channel) {
-        String why = channel.ledger().state().obstacle().orElse("");
-        return why.isEmpty()
-                ? Verdict.accepted(channel.ledger().snapshots())
-                : Verdict.rejected(
-                        "no-state",
-                        "there is no world state of channel " + channel.id() + " to take a snapshot of: " + why);
+    private static <M> void respond(StreamObserver<M> client, CompletableFuture<M> response) {
+        LaterResponses.send(
+                client,
+                response.exceptionallyCompose(failure -> CompletableFuture.failedFuture(inFabricsForm(failure))));
     }
 
-    private static <M> void answer(StreamObserver<M> client, Verdict<M> verdict) {
-        if (verdict.isAccepted()) {
-            client.onNext(verdict.value());
-            client.onCompleted();
-        } else {
-            client.onError(
-                    Status.UNKNOWN.withDescription(verdict.rejection().detail()).asRuntimeException());
-        }
+    private static Throwable inFabricsForm(Throwable failure) {
+        return failure.getCause() instanceof NoStateException noState
+                ? refusal(Printable.reason(noState))
+                : AdminFailures.ofCall(failure);
+    }
+
+    private static StatusRuntimeException refusal(String why) {
+        return Status.UNKNOWN.withDescription(why).asRuntimeException();
     }
 }

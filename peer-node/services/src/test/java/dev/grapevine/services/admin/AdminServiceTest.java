@@ -32,7 +32,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,11 +73,9 @@ class AdminServiceTest {
         InstantSource clock = () -> now;
         return new Loopback(new AdminService(
                 ledger.channels,
+                ledger.admin(operations),
                 ledger.peer,
                 ledger.peer,
-                ledger.peer,
-                channel -> List.of(ChaincodeStatus.newBuilder().setName("shop").build()),
-                operations,
                 new MemberAdmin.Uses(this::use, (wanted, mayStay, client) -> client.onCompleted()),
                 new AdminGate.Binding(true, certificateHash),
                 clock.withZone(ZoneOffset.UTC),
@@ -170,6 +167,28 @@ class AdminServiceTest {
         loopback.close();
 
         assertThat(ended).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void anApplicationSharesTheTurnWithClientsAndCancelsThroughItsFuture() {
+        CompletableFuture<Void> ended = workUntilCancelled();
+        CompletableFuture<BackupResult> backup = ledger.admin(operations).backup();
+        assertThatThrownBy(operate("admin")::next).hasMessageContaining("another operation is running");
+
+        backup.cancel(false);
+
+        assertThat(ended).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void aStopEndsTheOperationOfAnApplication() {
+        CompletableFuture<Void> ended = workUntilCancelled();
+        CompletableFuture<BackupResult> backup = ledger.admin(operations).backup();
+
+        operations.close();
+
+        assertThat(ended).isDone();
+        assertThatThrownBy(backup::join).hasRootCauseMessage("the peer is stopping");
     }
 
     private CompletableFuture<Void> workUntilCancelled() {

@@ -3,6 +3,7 @@ package dev.grapevine.services.admin;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.RecordedLedger;
 import java.io.IOException;
@@ -27,7 +28,9 @@ class SnapshotServiceTest {
     @BeforeEach
     void connect(@TempDir Path folder) throws IOException {
         ledger = RecordedLedger.withoutState(folder);
-        loopback = new Loopback(new SnapshotService(ledger.channels, ledger.peer));
+        LedgerOperations none =
+                new LedgerOperations((wanted, progress) -> OperationReport.getDefaultInstance(), Runnable::run);
+        loopback = new Loopback(new SnapshotService(ledger.channels, ledger.admin(none), ledger.peer));
     }
 
     @AfterEach

@@ -1,0 +1,165 @@
+package dev.grapevine.services.admin;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.export.SnapshotRequests;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.CatchUp;
+import dev.grapevine.proto.admin.ChaincodeStatus;
+import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.admin.MissingPrivateData;
+import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.services.ChannelAdministration;
+import dev.grapevine.services.ChannelReports;
+import dev.grapevine.services.Leadership;
+import dev.grapevine.services.NotJoinedException;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
+import dev.grapevine.state.CatchUpProgress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * Administers the peer of this process.
+ *
+ * @param services runs the calls that read or write the disk, and completes the futures of the event loop
+ */
+public record LocalAdmin(
+        ServedChannels channels,
+        ChannelAdministration membership,
+        ChannelReports reports,
+        Function<ChannelId, List<ChaincodeStatus>> chaincodes,
+        LedgerOperations operations,
+        Executor services)
+        implements PeerAdmin {
+    private static final int MAX_LISTED_SETS = 10_000;
+
+    @Override
+    public CompletableFuture<OperationReport> run(LedgerOperation operation, Progress progress) {
+        return operations.run(operation, progress);
+    }
+
+    @Override
+    public CompletableFuture<Void> rebuild(ChannelId channel, long from) {
+        return open(channel).thenAcceptAsync(served -> served.ledger().rebuild(from), services);
+    }
+
+    @Override
+    public CompletableFuture<Path> snapshot(ChannelId channel) {
+        return withSnapshots(channel, SnapshotRequests::takeNow)
+                .thenCompose(written -> written)
+                .whenCompleteAsync((directory, failure) -> {}, services);
+    }
+
+    @Override
+    public CompletableFuture<Verdict<Long>> requestSnapshot(ChannelId channel, long block) {
+        return withSnapshots(channel, snapshots -> snapshots.submit(block));
+    }
+
+    @Override
+    public CompletableFuture<Verdict<Long>> cancelSnapshot(ChannelId channel, long block) {
+        return withSnapshots(channel, snapshots -> snapshots.cancel(block));
+    }
+
+    @Override
+    public CompletableFuture<List<Long>> pendingSnapshots(ChannelId channel) {
+        return withSnapshots(channel, SnapshotRequests::pending);
+    }
+
+    private <T> CompletableFuture<T> withSnapshots(ChannelId channel, Function<SnapshotRequests, T> action) {
+        return open(channel).thenApply(LocalAdmin::snapshots).thenApplyAsync(action, services);
+    }
+
+    private static SnapshotRequests snapshots(ServedChannel channel) {
+        Optional<String> obstacle = channel.ledger().obstacle();
+        if (obstacle.isPresent()) {
+            throw new NoStateException(
+                    "there is no world state of channel " + channel.id() + " to take a snapshot of: " + obstacle.get());
+        }
+        return channel.ledger().snapshots();
+    }
+
+    @Override
+    public CompletableFuture<MissingPrivateData> missingPrivateData(ChannelId channel, int limit) {
+        return missing(channel, /* reconcile= */ false, limit);
+    }
+
+    @Override
+    public CompletableFuture<MissingPrivateData> reconcile(ChannelId channel, int limit) {
+        return missing(channel, /* reconcile= */ true, limit);
+    }
+
+    private CompletableFuture<MissingPrivateData> missing(ChannelId channel, boolean reconcile, int limit) {
+        int listed = (int) Math.min(Integer.toUnsignedLong(limit), MAX_LISTED_SETS);
+        return open(channel)
+                .thenCompose(served -> reports.missingPrivateData(channel, reconcile, listed))
+                .thenApplyAsync(
+                        missing -> missing.orElseThrow(() -> new IllegalStateException(
+                                "private data is disabled on this peer: peer.gossip.pvtData.enabled is false")),
+                        services);
+    }
+
+    @Override
+    public CompletableFuture<Verdict<ChannelId>> leave(ChannelId channel) {
+        return operations.unlessStopping(channel).thenCompose(membership::leave);
+    }
+
+    @Override
+    public CompletableFuture<ChannelStatusResponse> status(ChannelId channel) {
+        return open(channel)
+                .thenCompose(served -> reports.leadership(channel)
+                        .thenApply(leadership -> leadership.orElseThrow(() -> new NotJoinedException(channel.name())))
+                        .thenCombine(
+                                reports.catchUp(channel),
+                                (leadership, catchUp) -> describe(served, leadership, catchUp))
+                        .thenCombine(
+                                reports.agreement(channel),
+                                (status, agreement) ->
+                                        agreement.map(status::setAgreement).orElse(status))
+                        .thenApplyAsync(
+                                status -> status.addAllChaincodes(chaincodes.apply(channel))
+                                        .build(),
+                                services));
+    }
+
+    private static ChannelStatusResponse.Builder describe(
+            ServedChannel channel, Leadership leadership, Optional<CatchUpProgress> catchUp) {
+        ChannelStatusResponse.Builder status = ChannelStatusResponse.newBuilder()
+                .setHeight(channel.chain().height())
+                .setMspId(leadership.organisation().name())
+                .setLeader(leadership.leader().map(PkiId::bytes).orElse(ByteString.EMPTY))
+                .setIsLeader(leadership.ours())
+                .setConfigSequence(channel.config().sequence())
+                .setValidatedHeight(channel.ledger().validatedHeight())
+                .setValidationObstacle(channel.ledger().obstacle().orElse(""));
+        catchUp.ifPresent(progress -> status.setCatchUp(catchUp(progress)));
+        channel.ledger()
+                .trusted()
+                .ifPresent(blocks -> status.getTrustedBuilder()
+                        .setCount(blocks.count())
+                        .setFirst(blocks.first())
+                        .setLast(blocks.last()));
+        return status;
+    }
+
+    private static CatchUp catchUp(CatchUpProgress progress) {
+        CatchUp.Builder catchUp = CatchUp.newBuilder()
+                .setTarget(progress.target())
+                .setBlocksPerSecond(progress.blocksPerSecond())
+                .setBytesPerSecond(progress.bytesPerSecond());
+        progress.timeLeft().ifPresent(left -> catchUp.setSecondsLeft(left.toMillis() / 1e3));
+        return catchUp.build();
+    }
+
+    private CompletableFuture<ServedChannel> open(ChannelId channel) {
+        return operations.unlessStopping(channel.name()).thenApply(channels::require);
+    }
+}

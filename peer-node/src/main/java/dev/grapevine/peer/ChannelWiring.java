@@ -1,0 +1,92 @@
+package dev.grapevine.peer;
+
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.takeover.PrivateDataTakeover;
+import dev.grapevine.node.LoopCalls;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.peer.agreement.DisagreementFile;
+import dev.grapevine.peer.replication.ChannelSettings;
+import dev.grapevine.peer.replication.JoinedChannel;
+import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.trust.ConfiguredTrust;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.services.AccessControl;
+import dev.grapevine.services.ServedChannel;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens a channel's ledger and connects it to gossip, and undoes that. It waits for the disk and the event loop. */
+record ChannelWiring(
+        LedgerDirectory ledgers,
+        ValidationSettings validation,
+        ConfiguredTrust trust,
+        Path storage,
+        AccessControl access,
+        PeerNode node,
+        Scheduler loop,
+        LoopCalls calls,
+        NodeResources resources) {
+    private static final Logger log = LoggerFactory.getLogger(ChannelWiring.class);
+
+    /** Opens a channel, and passes it to {@code serve} if that succeeds. */
+    Verdict<ChannelId> open(ChannelId channel, Consumer<ServedChannel> serve) {
+        RocksLedger ledger;
+        try {
+            ledger = ledgers.open(channel, loop, validation);
+        } catch (RuntimeException e) {
+            return Verdict.rejected("no-ledger", String.valueOf(e.getMessage()));
+        }
+        try {
+            return join(channel, ledger, serve);
+        } catch (RuntimeException e) {
+            log.error("Cannot join a channel: channel={}", channel, e);
+            ledger.close();
+            return Verdict.rejected("joining-failed", e.toString());
+        }
+    }
+
+    private Verdict<ChannelId> join(ChannelId channel, RocksLedger ledger, Consumer<ServedChannel> serve) {
+        Chain chain = ledger.chain();
+        Verdict<ChannelSettings> settings = chain.configBlock()
+                .map(block -> trust.open(channel, block))
+                .orElseGet(() -> trust.open(channel, chain.firstConfiguration(), chain.first() - 1));
+        if (!settings.isAccepted()) {
+            ledger.close();
+            return Verdict.rejected(settings.rejection());
+        }
+        ServedChannel served = new ServedChannel(ledger, resources.services(), trust.crypto(), access);
+        DisagreementFile disagreements =
+                DisagreementFile.in(storage.resolve("ledgers").resolve(channel.name()));
+        calls.await(() -> {
+            JoinedChannel joined =
+                    node.join(settings.value(), ledger, ledger.privateData().orElseThrow(), disagreements);
+            joined.lags().add(served::setLag);
+            return joined;
+        });
+        Runnable unusedUntilClosed =
+                ledger.onChange(() -> node.channel(channel).ifPresent(JoinedChannel::announceFirstBlock));
+        serve.accept(served);
+        if (!ledgers.marks().has(channel, Mark.UNJOINED)) {
+            var unused = PrivateDataTakeover.start(storage, ledger, loop, resources.control());
+        }
+        return Verdict.accepted(channel);
+    }
+
+    void close(ServedChannel channel) {
+        calls.await(() -> {
+            node.leave(channel.id());
+            trust.close(channel.id());
+            node.revalidateIdentities();
+            return channel;
+        });
+        channel.ledger().close();
+    }
+}

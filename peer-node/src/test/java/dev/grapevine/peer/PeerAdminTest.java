@@ -1,0 +1,125 @@
+package dev.grapevine.peer;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.peer.TestNetwork.CHANNEL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.BackupResult;
+import dev.grapevine.proto.admin.PruneRequest;
+import dev.grapevine.proto.admin.RepairRequest;
+import dev.grapevine.proto.admin.RepairedLedger;
+import dev.grapevine.proto.admin.VerifiedLedger;
+import dev.grapevine.proto.admin.VerifyRequest;
+import dev.grapevine.services.admin.PeerAdmin;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An application administers its peer, which has four blocks, through the public API alone. */
+@Tag("system")
+class PeerAdminTest {
+    private final Path directory;
+
+    @AutoClose
+    private final TestNetwork network;
+
+    private final GossipPeer peer;
+    private final PeerAdmin admin;
+
+    PeerAdminTest(@TempDir Path directory) throws Exception {
+        this.directory = directory;
+        network = new TestNetwork(directory);
+        peer = network.start(network.options(0, TestNetwork.freeAddress()));
+        admin = peer.admin();
+        peer.join(network.genesis).join().value();
+        for (int block = 1; block <= 3; block++) {
+            network.submit("block " + block);
+        }
+        awaitValidation();
+    }
+
+    private void awaitValidation() {
+        eventually(() ->
+                assertThat(admin.status(CHANNEL).join().getValidatedHeight()).isEqualTo(4));
+    }
+
+    private GossipPeer startOn(Path storage) throws Exception {
+        Path files = network.org1.folder(network.org1.material().nodes().get(1));
+        return network.start(
+                PeerOptions.embedded(files.resolve("msp"), network.org1.mspId(), TestNetwork.freeAddress(), storage)
+                        .withTls(files.resolve("tls")));
+    }
+
+    @Test
+    void aBackupBringsBackTheBlocksThatWerePrunedAfterIt() throws Exception {
+        Block first = peer.block(CHANNEL, 1).join().orElseThrow();
+        BackupResult backup = admin.backup().join();
+        assertThat(backup.getHeightsMap()).isEqualTo(Map.of(CHANNEL.name(), 4L));
+
+        // A new ledger refuses a pruning until its first search for missing private data has ended.
+        PruneRequest trial = PruneRequest.newBuilder()
+                .setChannel(CHANNEL.name())
+                .setKeep(1)
+                .setDryRun(true)
+                .build();
+        eventually(() -> assertThat(admin.prune(trial, Progress.NONE)).succeedsWithin(Duration.ofMinutes(1)));
+        assertThat(admin.prune(CHANNEL, 1).join().getFirstAfter()).isEqualTo(3);
+        assertThat(peer.block(CHANNEL, 1).join()).isEmpty();
+        assertThatThrownBy(admin.rebuild(CHANNEL, 0)::join)
+                .hasCauseInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("cannot be rebuilt");
+
+        peer.close();
+        for (CompletableFuture<?> late : List.of(admin.backup(), admin.snapshot(CHANNEL), admin.leave(CHANNEL))) {
+            assertThatThrownBy(late::join).hasCauseInstanceOf(CancellationException.class);
+        }
+
+        Path restored = directory.resolve("restored");
+        StoppedPeer.restore(Path.of(backup.getDirectory()), backup.getNumber(), restored, Progress.NONE);
+        assertThat(startOn(restored).block(CHANNEL, 1).join()).contains(first);
+    }
+
+    @Test
+    void aRebuiltLedgerIsIntactAndAnotherPeerJoinsFromItsSnapshot() throws Exception {
+        admin.rebuild(CHANNEL, 0).join();
+        awaitValidation();
+
+        List<String> reports = new ArrayList<>();
+        VerifiedLedger verified = admin.verify(VerifyRequest.getDefaultInstance(), reports::add)
+                .join()
+                .getLedgers(0);
+        assertThat(verified.getBlocks()).isEqualTo(4);
+        assertThat(verified.getDamageList()).isEmpty();
+        assertThat(reports).isNotEmpty();
+        RepairedLedger repaired = admin.repair(RepairRequest.getDefaultInstance(), Progress.NONE)
+                .join()
+                .getLedgers(0);
+        assertThat(repaired.getHeight()).isEqualTo(4);
+        assertThat(repaired.getRebuilt()).isFalse();
+        assertThat(admin.reconcile(CHANNEL, 10).join().getCollectionsList()).isEmpty();
+
+        assertThat(admin.requestSnapshot(CHANNEL, 9).join().value()).isEqualTo(9);
+        Path snapshot = admin.snapshot(CHANNEL).join();
+        assertThat(admin.pendingSnapshots(CHANNEL).join()).containsExactly(9L);
+        assertThat(admin.cancelSnapshot(CHANNEL, 9).join().value()).isEqualTo(9);
+        assertThatThrownBy(admin.snapshot(CHANNEL)::join).hasMessageContaining("already generated");
+        assertThat(startOn(directory.resolve("joined")).join(snapshot).join().value())
+                .isEqualTo(CHANNEL);
+
+        assertThat(admin.leave(CHANNEL).join().value()).isEqualTo(CHANNEL);
+        for (CompletableFuture<?> wrong : List.of(admin.prune(CHANNEL, 1), admin.status(CHANNEL))) {
+            assertThatThrownBy(wrong::join).hasCauseInstanceOf(IllegalArgumentException.class);
+        }
+    }
+}
