@@ -2,6 +2,7 @@ package dev.grapevine.cli.node;
 
 import static dev.grapevine.proto.metrics.ProcessMetrics.FABRIC_VERSION;
 
+import dev.grapevine.cli.BuildVersion;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.warmup.WarmUp;
 import dev.grapevine.ledger.rocks.RocksLibrary;
@@ -12,6 +13,7 @@ import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.metrics.StatsdReporter;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.standalone.StandalonePeer;
 import dev.grapevine.proto.settings.OperationsKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +33,7 @@ final class ForegroundPeer {
 
     private ForegroundPeer() {}
 
-    static void run(Path coreYaml, boolean devMode, PeerService.Probes probes) {
+    static void run(Path coreYaml, boolean devMode, StandalonePeer.Probes probes) {
         // This library takes long to load; another thread does that while this one reads the configuration.
         CompletableFuture<Void> library = CompletableFuture.runAsync(RocksLibrary::load);
         LogbackLevels logging = new LogbackLevels();
@@ -43,12 +45,14 @@ final class ForegroundPeer {
             environment.put("CORE_CHAINCODE_MODE", "dev");
         }
         PeerConfiguration configuration = NodeCommand.read(
-                coreYaml, environment, probes == PeerService.Probes.FABRIC ? CoreYaml::readAsFabric : CoreYaml::read);
+                coreYaml,
+                environment,
+                probes == StandalonePeer.Probes.FABRIC ? CoreYaml::readAsFabric : CoreYaml::read);
         PrometheusMeters meters = meters(configuration.node(), logging);
         NodeResources resources = NodeResources.create();
         CompletableFuture<Void> unused = resources.outOfMemory().thenAccept(ForegroundPeer::end);
         try {
-            PeerService service = new PeerService(configuration, resources, meters, logging, probes);
+            StandalonePeer service = create(configuration, resources, meters, logging, probes);
             // A peer without channels would otherwise report that it is healthy, and fail at its first join.
             library.join();
             WarmUp warmUp = new WarmUp(service::work, HeapTrimmer::shrink);
@@ -74,7 +78,18 @@ final class ForegroundPeer {
         }
     }
 
-    private static void start(PeerService service, NodeConfiguration node) throws IOException {
+    static StandalonePeer create(
+            PeerConfiguration configuration,
+            NodeResources resources,
+            PrometheusMeters meters,
+            LogbackLevels logging,
+            StandalonePeer.Probes probes) {
+        StandalonePeer.Host host = new StandalonePeer.Host(
+                BuildVersion.current(), logging, new DoctorPage(configuration.node(), resources), LogLine::show);
+        return new StandalonePeer(configuration, resources, meters, host, probes);
+    }
+
+    private static void start(StandalonePeer service, NodeConfiguration node) throws IOException {
         service.start();
         // Scripts and test harnesses wait for these words.
         LOG.info(

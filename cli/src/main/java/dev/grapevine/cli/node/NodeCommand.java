@@ -5,6 +5,7 @@ import dev.grapevine.cli.node.init.InitCommand;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.standalone.StandalonePeer;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -45,7 +46,7 @@ public final class NodeCommand {
                                     "Run in chaincode dev mode, as with chaincode.mode: dev. You start the chaincode"
                                             + " yourself, and it needs no package. TLS must be off.")
                     boolean devMode) {
-        ForegroundPeer.run(coreYaml(file), devMode, PeerService.Probes.GRAPEVINE);
+        ForegroundPeer.run(coreYaml(file), devMode, StandalonePeer.Probes.GRAPEVINE);
         return 0;
     }
 

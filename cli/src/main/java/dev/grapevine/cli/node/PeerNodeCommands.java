@@ -4,6 +4,7 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
+import dev.grapevine.peer.standalone.StandalonePeer;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +54,7 @@ final class PeerNodeCommands implements Runnable {
                             description = "Run in chaincode dev mode.")
                     boolean devMode) {
         Signals.exitNormallyOnTermination();
-        ForegroundPeer.run(coreYaml(), devMode, PeerService.Probes.FABRIC);
+        ForegroundPeer.run(coreYaml(), devMode, StandalonePeer.Probes.FABRIC);
     }
 
     @Command(name = "pause", description = "Make the peer start without a channel.")

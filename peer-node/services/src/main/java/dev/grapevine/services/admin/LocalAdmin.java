@@ -54,8 +54,9 @@ public record LocalAdmin(
 
     @Override
     public CompletableFuture<Path> snapshot(ChannelId channel) {
-        return withSnapshots(channel, SnapshotRequests::takeNow)
-                .thenCompose(written -> written)
+        return open(channel)
+                .thenApply(LocalAdmin::snapshots)
+                .thenComposeAsync(SnapshotRequests::takeNow, services)
                 .whenCompleteAsync((directory, failure) -> {}, services);
     }
 

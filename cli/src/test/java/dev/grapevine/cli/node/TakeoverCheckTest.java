@@ -1,4 +1,4 @@
-package dev.grapevine.cli.node.takeover;
+package dev.grapevine.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,7 @@ import dev.grapevine.cli.CommandRun;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.GoPeerSettings;
+import dev.grapevine.peer.takeover.TakeoverCheck;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,5 +1,5 @@
 /** Checks beforehand whether Grapevine can replace a Go peer, for {@code grapevine doctor}. */
 @NullMarked
-package dev.grapevine.cli.node.takeover;
+package dev.grapevine.peer.takeover;
 
 import org.jspecify.annotations.NullMarked;

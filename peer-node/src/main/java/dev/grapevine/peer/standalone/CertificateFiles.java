@@ -1,4 +1,4 @@
-package dev.grapevine.cli.node;
+package dev.grapevine.peer.standalone;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.KeySource;

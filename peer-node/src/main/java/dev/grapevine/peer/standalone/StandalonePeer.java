@@ -1,7 +1,6 @@
-package dev.grapevine.cli.node;
+package dev.grapevine.peer.standalone;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.BuildVersion;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.crypto.pkcs11.TokenException;
@@ -13,6 +12,7 @@ import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.operations.LogSpec;
 import dev.grapevine.node.operations.OperationsEndpoint;
+import dev.grapevine.node.operations.Page;
 import dev.grapevine.node.operations.Reply;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
@@ -29,15 +29,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The peer of this process and its operations endpoint. When there are new certificates in its files, another peer with these takes its place:
- * the identity of a peer is in all that it has signed and been told, so that it cannot change while it runs.
+ * The peer of this process and its operations endpoint. When its files have new certificates, a new peer replaces it. A
+ * running peer cannot change its identity, which is part of everything that it has signed.
  */
-final class PeerService implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
+public final class StandalonePeer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StandalonePeer.class);
     private static final String TOKEN_FAILED = "token-failed";
     private static final long CANCEL_SECONDS = 2;
 
@@ -50,7 +51,7 @@ final class PeerService implements AutoCloseable {
     private final PeerConfiguration configuration;
     private final NodeResources resources;
     private final PrometheusMeters meters;
-    private final LogSpec logging;
+    private final Host host;
     private final Probes probes;
     private final Semaphore news = new Semaphore(0);
 
@@ -65,8 +66,16 @@ final class PeerService implements AutoCloseable {
     private Optional<OperationsEndpoint> operations = Optional.empty();
     private boolean closed;
 
+    /**
+     * The parts that the command contributes.
+     *
+     * @param doctor serves {@code /doctor}
+     * @param identities receives the identities of this and other peers, so that the log can show their names
+     */
+    public record Host(String version, LogSpec logging, Page doctor, Consumer<List<ValidIdentity>> identities) {}
+
     /** The health probes that the operations endpoint is made for. */
-    enum Probes {
+    public enum Probes {
         /** The endpoint opens once the peer runs, and {@code /healthz} reports everything that an operator should act on. */
         GRAPEVINE,
         /** The endpoint opens even during a long start, and {@code /healthz} is a liveness probe. */
@@ -79,16 +88,16 @@ final class PeerService implements AutoCloseable {
      * @throws IllegalArgumentException if its identity or a TLS file cannot be used, saying why
      * @throws UncheckedIOException if a file cannot be read
      */
-    PeerService(
+    public StandalonePeer(
             PeerConfiguration configuration,
             NodeResources resources,
             PrometheusMeters meters,
-            LogSpec logging,
+            Host host,
             Probes probes) {
         this.configuration = configuration;
         this.resources = resources;
         this.meters = meters;
-        this.logging = logging;
+        this.host = host;
         this.probes = probes;
         this.files = CertificateFiles.hash(configuration.node());
         this.taken = files;
@@ -97,12 +106,13 @@ final class PeerService implements AutoCloseable {
 
     private GossipPeer create(PeerOptions options) {
         SigningIdentity self = options.node().identity();
-        LogLine.show(List.of(new ValidIdentity(self.pkiId(), self.mspId(), self.serialized(), Instant.MAX)));
+        host.identities()
+                .accept(List.of(new ValidIdentity(self.pkiId(), self.mspId(), self.serialized(), Instant.MAX)));
         return GossipPeer.create(options, resources, meters);
     }
 
-    /** @throws CompletionException if the peer cannot start, for the reason that is the cause */
-    synchronized void start() throws IOException {
+    /** Starts the peer and its endpoint. A failed start is the cause of a {@link CompletionException}. */
+    public synchronized void start() throws IOException {
         NodeConfiguration node = configuration.node();
         CompletableFuture<Void> started = peer.start();
         CompletableFuture<Void> unused = started.whenComplete((done, failure) -> firstStart.complete(null));
@@ -110,8 +120,8 @@ final class PeerService implements AutoCloseable {
             long left = LATEST_PROBE.toMillis()
                     - ManagementFactory.getRuntimeMXBean().getUptime();
             started.copy().completeOnTimeout(null, left, TimeUnit.MILLISECONDS).join();
-            operations = NodeOperations.startEarly(
-                    node.operations(), peer, started, BuildVersion.current(), meters, logging);
+            operations =
+                    NodeOperations.startEarly(node.operations(), peer, started, host.version(), meters, host.logging());
         }
         started.join();
         peer.onMembership(Runnable::run, new MembershipListener() {
@@ -121,11 +131,11 @@ final class PeerService implements AutoCloseable {
             }
         });
         if (probes == Probes.GRAPEVINE) {
-            operations = NodeOperations.start(node.operations(), peer, BuildVersion.current(), meters, logging);
+            operations = NodeOperations.start(node.operations(), peer, host.version(), meters, host.logging());
         }
         operations.map(OperationsEndpoint::pages).ifPresent(pages -> {
             peer.addPagesTo(pages);
-            pages.addGuarded("/doctor", new DoctorPage(node, resources).readOnly());
+            pages.addGuarded("/doctor", host.doctor().readOnly());
             pages.addGuarded(
                     "/certificates",
                     (method, body) ->
@@ -139,7 +149,7 @@ final class PeerService implements AutoCloseable {
      * @return false if the start is in a long step, such as a takeover, for which {@link #close} would wait. The process may exit without closing
      *     the peer then, because such steps survive a crash
      */
-    boolean cancelStart() {
+    public boolean cancelStart() {
         return firstStart.isDone()
                 || CompletableFuture.anyOf(firstStart, peer.stop())
                         .handle((done, failure) -> true)
@@ -148,7 +158,7 @@ final class PeerService implements AutoCloseable {
     }
 
     /** Returns a number that changes whenever the peer has served a client or committed a block, and all the time while it restarts. */
-    long work() {
+    public long work() {
         GossipPeer current = peer;
         try {
             return resources.servedTasks()
@@ -161,7 +171,7 @@ final class PeerService implements AutoCloseable {
     }
 
     /** Has a permit when {@link #renew} is to be called at once. */
-    Semaphore news() {
+    public Semaphore news() {
         return news;
     }
 
@@ -190,11 +200,11 @@ final class PeerService implements AutoCloseable {
      *
      * @throws UncheckedIOException if the operations endpoint cannot start again
      */
-    synchronized void renew() {
+    public synchronized void renew() {
         if (closed) {
             return;
         }
-        CompletableFuture<Void> unused = peer.identities().thenAccept(LogLine::show);
+        CompletableFuture<Void> unused = peer.identities().thenAccept(host.identities());
         ByteString now = hash();
         if (now.equals(files)) {
             return;

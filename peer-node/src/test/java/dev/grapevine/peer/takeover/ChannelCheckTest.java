@@ -1,4 +1,4 @@
-package dev.grapevine.cli.node.takeover;
+package dev.grapevine.peer.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -13,6 +13,7 @@ import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.standalone.StandalonePeer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A peer whose certificates are renewed while it runs, behind a symbolic link as in containers, as {@code grapevine doctor} sees it. */
 @Tag("system")
-class PeerServiceTest {
+class StandalonePeerTest {
     private static final String FORMER = "still uses its previous enrollment certificate";
 
     @TempDir
@@ -48,7 +49,7 @@ class PeerServiceTest {
     private Path msp;
     private Path file;
     private int operationsPort;
-    private PeerService service;
+    private StandalonePeer service;
 
     @BeforeEach
     void startThePeer() throws IOException {
@@ -71,12 +72,12 @@ class PeerServiceTest {
               gossip: {externalEndpoint: 127.0.0.1:%1$d}
             operations: {listenAddress: 127.0.0.1:%2$d}
             """.formatted(freePort(), operationsPort));
-        service = new PeerService(
+        service = ForegroundPeer.create(
                 NodeCommand.read(file, System.getenv()),
                 resources,
                 new PrometheusMeters(),
                 new LogbackLevels(),
-                PeerService.Probes.GRAPEVINE);
+                StandalonePeer.Probes.GRAPEVINE);
         service.start();
     }
 
@@ -145,12 +146,12 @@ class PeerServiceTest {
 
     @Test
     void aStartThatWaitsForTheDirectoryIsCancelled() {
-        PeerService second = new PeerService(
+        StandalonePeer second = ForegroundPeer.create(
                 NodeCommand.read(file, System.getenv()),
                 resources,
                 new PrometheusMeters(),
                 new LogbackLevels(),
-                PeerService.Probes.GRAPEVINE);
+                StandalonePeer.Probes.GRAPEVINE);
         FutureTask<Void> start = new FutureTask<>(() -> {
             second.start();
             return null;

@@ -1,4 +1,4 @@
-package dev.grapevine.cli.node.takeover;
+package dev.grapevine.peer.takeover;
 
 import dev.grapevine.chaincode.builder.BuilderSurvey;
 import dev.grapevine.chaincode.builder.ExternalBuilder;

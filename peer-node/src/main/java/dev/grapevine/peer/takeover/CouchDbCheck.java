@@ -1,7 +1,9 @@
-package dev.grapevine.cli.node.takeover;
+package dev.grapevine.peer.takeover;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.Json;
+import dev.grapevine.ledger.document.JsonReader;
+import dev.grapevine.ledger.document.JsonWriter;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.doctor.Finding;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 
 /** Asks the Go peer's CouchDB for indexes that no installed package defines. A takeover would lose those, since it never calls CouchDB. */
 final class CouchDbCheck {
@@ -42,16 +45,17 @@ final class CouchDbCheck {
     List<Finding> run(List<IndexDefinition> ofPackages) {
         List<Finding> findings = new ArrayList<>();
         try {
-            for (JsonNode name : get("_all_dbs")) {
-                String database = name.asText();
+            for (Json name : elements(get("_all_dbs"))) {
+                String database = text(name);
                 if (!database.startsWith("_")) {
-                    JsonNode listed = get(URLEncoder.encode(database, StandardCharsets.UTF_8) + "/_index");
-                    for (JsonNode index : listed.path("indexes")) {
-                        if (index.hasNonNull("ddoc") && ofPackages.stream().noneMatch(own -> isEqual(own, index))) {
+                    Json listed = get(URLEncoder.encode(database, StandardCharsets.UTF_8) + "/_index");
+                    for (Json index : elements(member(listed, "indexes"))) {
+                        if (member(index, "ddoc") instanceof Json.Text
+                                && ofPackages.stream().noneMatch(own -> isEqual(own, index))) {
                             findings.add(Finding.wrong(
                                     "no installed package defines the index "
-                                            + index.path("name").asText() + " of CouchDB's database " + database
-                                            + ": " + index.path("def"),
+                                            + text(member(index, "name")) + " of CouchDB's database " + database
+                                            + ": " + JsonWriter.write(member(index, "def")),
                                     "",
                                     REMEDY));
                         }
@@ -72,15 +76,32 @@ final class CouchDbCheck {
         return findings;
     }
 
-    private static boolean isEqual(IndexDefinition own, JsonNode index) {
+    private static boolean isEqual(IndexDefinition own, Json index) {
         List<String> columns = new ArrayList<>();
-        index.path("def").path("fields").forEach(field -> field.fieldNames().forEachRemaining(columns::add));
-        String designDocument = index.path("ddoc").asText().replaceFirst("^_design/", "");
-        return own.names().equals(List.of(designDocument, index.path("name").asText()))
+        elements(member(member(index, "def"), "fields"))
+                .forEach(field -> columns.addAll(members(field).keySet()));
+        String designDocument = text(member(index, "ddoc")).replaceFirst("^_design/", "");
+        return own.names().equals(List.of(designDocument, text(member(index, "name"))))
                 && own.columns().equals(columns.stream().distinct().toList());
     }
 
-    private JsonNode get(String path) throws IOException {
+    private static Map<String, Json> members(Json value) {
+        return value instanceof Json.Members object ? object.byName() : Map.of();
+    }
+
+    private static Json member(Json object, String name) {
+        return members(object).getOrDefault(name, Json.Literal.NULL);
+    }
+
+    private static List<Json> elements(Json value) {
+        return value instanceof Json.Array array ? array.elements() : List.of();
+    }
+
+    private static String text(Json value) {
+        return value instanceof Json.Text text ? text.value() : "";
+    }
+
+    private Json get(String path) throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + address + "/" + path))
                 .timeout(TIMEOUT);
         if (!user.isEmpty()) {
@@ -92,7 +113,9 @@ final class CouchDbCheck {
             if (response.statusCode() != 200) {
                 throw new IOException("GET /" + path + " has the status " + response.statusCode());
             }
-            return new ObjectMapper().readTree(response.body());
+            return new JsonReader(ByteString.copyFromUtf8(response.body()), JsonReader.Kind.DEFINITION).whole();
+        } catch (JsonReader.MalformedException e) {
+            throw new IOException("the response to GET /" + path + " is not JSON: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
