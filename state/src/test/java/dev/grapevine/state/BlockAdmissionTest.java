@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,8 @@ class BlockAdmissionTest {
 
     @Test
     void dropsOrderersBlocksInsteadOfWaitingInTheNonBlockingMode() {
-        Peer peer = network.peer("peer", 1, Changed.with(StateConfig.defaults(), "nonBlockingCommitMode", true));
+        Peer peer = network.peer(
+                "peer", 1, Changed.with(StateConfig.defaults(), StateTransferKeys.NON_BLOCKING_COMMIT_MODE, true));
 
         peer.pipeline.addDelivered(network.chain.block(50), () -> welcomed.add(50));
 

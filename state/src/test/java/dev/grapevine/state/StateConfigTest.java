@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,7 @@ class StateConfigTest {
 
     @Test
     void namesTheKeyThatIsWrong() {
-        assertThatThrownBy(() -> Changed.with(StateConfig.defaults(), "channelSize", -1))
+        assertThatThrownBy(() -> Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, -1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("peer.gossip.state.channelSize is -1");
     }

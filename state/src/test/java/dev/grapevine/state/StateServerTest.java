@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +131,8 @@ class StateServerTest {
 
     @Test
     void servesNobodyWhenTheQueueHasNoPlaces() {
-        Peer closed = network.peer("closed", 20, Changed.with(StateConfig.defaults(), "channelSize", 0));
+        Peer closed =
+                network.peer("closed", 20, Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, 0));
         closed.receive(asker, Fetch.request(Chain.CHANNEL, 1, new BlockRange(1, 2)));
         settle();
 

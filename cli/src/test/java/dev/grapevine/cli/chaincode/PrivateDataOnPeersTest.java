@@ -18,6 +18,7 @@ import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.SendCriteria;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.settings.PrivateDataKeys;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -221,7 +222,10 @@ class PrivateDataOnPeersTest {
     @Order(3)
     @Tag("private-data-clients")
     void aSetThatNobodyHasIsReportedAndThoseWhoWaitForItAreToldWhenItComes() throws Exception {
-        restart(member, Changed.with(PrivateDataConfig.defaults(), "pullRetryThreshold", Duration.ofSeconds(2)));
+        restart(
+                member,
+                Changed.with(
+                        PrivateDataConfig.defaults(), PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ofSeconds(2)));
         KVRWSet set = KVRWSet.newBuilder()
                 .addWrites(KVWrite.newBuilder().setKey(MARK + "c").setValue(ByteString.copyFromUtf8(MARK + " of c")))
                 .build();

@@ -19,6 +19,7 @@ import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.state.StateConfig;
 import java.time.Duration;
@@ -102,7 +103,7 @@ class BlockCostTest {
     }
 
     private static PeerSettings pushingOnly(PeerSettings settings) {
-        return settings.withState(Changed.with(StateConfig.defaults(), "channelSize", 0))
+        return settings.withState(Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, 0))
                 .withExtensions(false);
     }
 

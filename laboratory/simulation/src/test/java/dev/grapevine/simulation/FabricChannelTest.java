@@ -10,6 +10,7 @@ import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.state.StateConfig;
 import dev.grapevine.state.deliver.DeliverConfig;
@@ -79,8 +80,9 @@ class FabricChannelTest {
 
     @Test
     void arriveByPush() {
-        threePeers(settings -> settings.withState(Changed.with(StateConfig.defaults(), "channelSize", 0))
-                .withExtensions(false));
+        threePeers(
+                settings -> settings.withState(Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, 0))
+                        .withExtensions(false));
 
         orderOneAfterTheOther();
 
@@ -110,7 +112,7 @@ class FabricChannelTest {
     @Test
     void arriveByPullAlone() {
         List<SimulatedPeer> peers = threePeers(settings -> settings.withGossip(rememberingAllBlocks(settings.gossip()))
-                .withState(Changed.with(StateConfig.defaults(), "channelSize", 0))
+                .withState(Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, 0))
                 .withExtensions(false));
 
         for (int first = 1; first <= LAST_BLOCK; first += 16) {

@@ -5,6 +5,7 @@ import static dev.grapevine.simulation.Scenario.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
 import java.util.List;
@@ -89,8 +90,11 @@ class LeadershipTest {
                 23,
                 6,
                 settings -> settings.withDeliver(Changed.with(
-                        Changed.with(DeliverConfig.defaults(), "reconnectTotalTimeThreshold", Duration.ofSeconds(20)),
-                        "reconnectBackoffThreshold",
+                        Changed.with(
+                                DeliverConfig.defaults(),
+                                DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD,
+                                Duration.ofSeconds(20)),
+                        DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
                         Duration.ofSeconds(5))));
         SimulatedPeer cutOff = scenario.leader(ORG1);
 

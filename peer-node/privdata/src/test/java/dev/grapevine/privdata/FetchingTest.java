@@ -13,6 +13,8 @@ import dev.grapevine.privdata.ModelNetwork.Peer;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,8 +168,10 @@ class FetchingTest extends FetchingFixture {
 
     @Test
     void withoutReconciliationAndWithoutAPullThresholdASetIsPulledOnlyOnCommand() {
-        PrivateDataConfig once = Changed.with(PrivateDataConfig.defaults(), "reconciliationEnabled", false);
-        Peer passive = network.add(ORG1, "passive", Changed.with(once, "pullRetryThreshold", Duration.ZERO));
+        PrivateDataConfig once =
+                Changed.with(PrivateDataConfig.defaults(), PrivateDataKeys.RECONCILIATION_ENABLED, false);
+        Peer passive =
+                network.add(ORG1, "passive", Changed.with(once, PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ZERO));
         Written set = order(member);
         passive.run(() -> passive.exchange.verified(ModelChain.verified(1)));
         pass(100);
@@ -184,7 +188,11 @@ class FetchingTest extends FetchingFixture {
     @Test
     void withoutReconciliationASetIsGivenUpAfterItsFirstMinute() {
         Peer impatient = network.add(
-                ORG1, "impatient", Changed.with(PrivateDataConfig.defaults(), "reconciliationEnabled", false));
+                ORG1,
+                "impatient",
+                new PrivateDataConfig(SettingValues.DEFAULTS
+                        .with(PrivateDataKeys.RECONCILIATION_ENABLED, false)
+                        .with(PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ofSeconds(60))));
         order();
         commit();
         pass(600_000);

@@ -10,6 +10,7 @@ import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import java.time.Duration;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Status;
@@ -92,8 +93,9 @@ class DeliverClientTest extends DeliverFixture {
     @Test
     void waitsLongerAfterEachFailureButNeverLongerThanTheCap() {
         DeliverConfig config = Changed.with(
-                Changed.with(DeliverConfig.defaults(), "reconnectTotalTimeThreshold", Duration.ofHours(1)),
-                "reconnectBackoffThreshold",
+                Changed.with(
+                        DeliverConfig.defaults(), DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofHours(1)),
+                DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
                 Duration.ofSeconds(2));
         everyOrderer(closing("connection refused"));
 
@@ -152,8 +154,9 @@ class DeliverClientTest extends DeliverFixture {
     @Test
     void reportsEachTimeTheTotalThresholdIsSpentWaitingAndGoesOn() {
         DeliverConfig config = Changed.with(
-                Changed.with(DeliverConfig.defaults(), "reconnectTotalTimeThreshold", Duration.ofMinutes(10)),
-                "reconnectBackoffThreshold",
+                Changed.with(
+                        DeliverConfig.defaults(), DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofMinutes(10)),
+                DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
                 Duration.ofMinutes(1));
         DeliverClient impatient = client(config);
         everyOrderer(closing("connection refused"));
@@ -230,8 +233,9 @@ class DeliverClientTest extends DeliverFixture {
     @Test
     void shortTroublesBetweenBlocksDoNotAddUpToTheThreshold() {
         DeliverConfig config = Changed.with(
-                Changed.with(DeliverConfig.defaults(), "reconnectTotalTimeThreshold", Duration.ofSeconds(1)),
-                "reconnectBackoffThreshold",
+                Changed.with(
+                        DeliverConfig.defaults(), DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofSeconds(1)),
+                DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
                 Duration.ofMillis(200));
         DeliverClient impatient = client(config);
         everyOrderer(stream -> {
@@ -251,8 +255,9 @@ class DeliverClientTest extends DeliverFixture {
     @Test
     void mayBeStoppedByWhoIsToldThatTheServiceIsUnreachable() {
         DeliverConfig config = Changed.with(
-                Changed.with(DeliverConfig.defaults(), "reconnectTotalTimeThreshold", Duration.ofSeconds(5)),
-                "reconnectBackoffThreshold",
+                Changed.with(
+                        DeliverConfig.defaults(), DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofSeconds(5)),
+                DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
                 Duration.ofSeconds(1));
         DeliverContext context = new DeliverContext(
                 node,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -23,9 +24,9 @@ class DeliverConfigTest {
 
     @Test
     void namesTheKeyThatIsWrong() {
-        assertThatThrownBy(() -> Changed.with(defaults, "reconnectTotalTimeThreshold", Duration.ZERO))
+        assertThatThrownBy(() -> Changed.with(defaults, DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ZERO))
                 .hasMessageContaining("peer.deliveryclient.reconnectTotalTimeThreshold is 0s");
-        assertThatThrownBy(() -> Changed.with(defaults, "reconnectBackoffThreshold", Duration.ofMillis(1)))
+        assertThatThrownBy(() -> Changed.with(defaults, DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD, Duration.ofMillis(1)))
                 .hasMessageContaining("peer.deliveryclient.reConnectBackoffThreshold is 1ms");
     }
 }

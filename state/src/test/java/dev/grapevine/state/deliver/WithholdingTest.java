@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -239,7 +240,7 @@ class WithholdingTest extends DeliverFixture {
 
     @Test
     void readsNoHeadersIfThePolicyIsSimple() {
-        DeliverClient simple = client(Changed.with(DeliverConfig.defaults(), "comparing", false));
+        DeliverClient simple = client(Changed.with(DeliverConfig.defaults(), DeliveryKeys.POLICY, "simple"));
         simple.start();
         runFor(1);
 

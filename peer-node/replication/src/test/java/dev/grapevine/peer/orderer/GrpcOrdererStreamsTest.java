@@ -7,6 +7,7 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.time.EventLoop;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
@@ -196,7 +197,7 @@ class GrpcOrdererStreamsTest {
     }
 
     private OrdererStream open(OrdererTls tls, OrdererEndpoint endpoint, Duration timeout) {
-        DeliverConfig config = Changed.with(DeliverConfig.defaults(), "connTimeout", timeout);
+        DeliverConfig config = Changed.with(DeliverConfig.defaults(), DeliveryKeys.CONN_TIMEOUT, timeout);
         return new GrpcOrdererStreams(loop, network, tls, config, MemoryBudget.AMPLE)
                 .open(endpoint, SEEK, new Recorder());
     }
