@@ -64,7 +64,7 @@ final class DeliveredBlocks implements BlockSupply, AutoCloseable {
     DeliveredBlocks(PeerOptions options, List<String> members) {
         this.options = options;
         this.members = members;
-        this.trust = new NetworkTrust(options.node().msp());
+        this.trust = new NetworkTrust(options.nodeOptions().msp());
     }
 
     @Override
@@ -85,8 +85,8 @@ final class DeliveredBlocks implements BlockSupply, AutoCloseable {
 
     /** Peers come first, which spares the ordering service. */
     private List<Node> nodes(ChannelConfig config) {
-        List<ByteString> roots =
-                new ArrayList<>(options.node().tls().map(NodeOptions.Tls::roots).orElse(List.of()));
+        List<ByteString> roots = new ArrayList<>(
+                options.nodeOptions().tls().map(NodeOptions.Tls::roots).orElse(List.of()));
         DiscoveryConfig discovery = options.settings().discovery();
         List<String> peers = new ArrayList<>(members);
         peers.addAll(discovery.bootstrap());
@@ -111,10 +111,13 @@ final class DeliveredBlocks implements BlockSupply, AutoCloseable {
         Envelope request = SeekRequest.sign(
                         channel,
                         SeekRequest.only(number),
-                        options.node().identity(),
+                        options.nodeOptions().identity(),
                         Instant.now(),
                         ByteString.copyFrom(nonce),
-                        options.node().tls().map(tls -> tls.client().hash()).orElse(ByteString.EMPTY))
+                        options.nodeOptions()
+                                .tls()
+                                .map(tls -> tls.client().hash())
+                                .orElse(ByteString.EMPTY))
                 .join();
         // The answers of a peer and of an ordering node are the same on the wire.
         MethodDescriptor<Envelope, DeliverResponse> deliver = node.isOrderer()
@@ -143,7 +146,7 @@ final class DeliveredBlocks implements BlockSupply, AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("not host:port"));
         return ClientChannels.to(
                         address,
-                        options.node()
+                        options.nodeOptions()
                                 .tls()
                                 .map(tls -> ClientChannels.tlsForOneConnection(
                                         Optional.of(tls.client().keyManager()),

@@ -81,10 +81,10 @@ public final class GossipPeer extends GossipMember {
      * @param meters receives the metrics; {@link Meters#NONE} discards them
      */
     public static GossipPeer create(PeerOptions options, NodeResources resources, Meters meters) {
-        ConfiguredTrust trust =
-                new ConfiguredTrust(options.node().msp(), options.node().provider());
+        ConfiguredTrust trust = new ConfiguredTrust(
+                options.nodeOptions().msp(), options.nodeOptions().provider());
         return new GossipPeer(new NodeRuntime<>(
-                options.node(),
+                options.nodeOptions(),
                 options.settings().member(),
                 trust.crypto(),
                 resources,

@@ -67,7 +67,7 @@ final class NodeChannels implements ChannelAdministration {
         this.options = options;
         this.control = control;
         this.changes = MoreExecutors.newSequentialExecutor(control);
-        this.open = new ServedChannels(options.node().storage());
+        this.open = new ServedChannels(options.nodeOptions().storage());
     }
 
     /** Sets who is told of every channel that is open from now on. */
@@ -78,7 +78,8 @@ final class NodeChannels implements ChannelAdministration {
     /** Opens every channel that this node, or a Go peer before it, had joined; one that cannot be opened is reported and left out. */
     synchronized void openAll() throws IOException {
         notTakenOver.putAll(
-                new Takeover(options.node().storage(), options.snapshots(), ledgers, wiring.validation()).copyChains());
+                new Takeover(options.nodeOptions().storage(), options.snapshots(), ledgers, wiring.validation())
+                        .copyChains());
         Queue<ChannelId> left = new ConcurrentLinkedQueue<>(ledgers.joined());
         CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(() -> openEach(left), control))
                         .limit(LANES)
@@ -137,11 +138,11 @@ final class NodeChannels implements ChannelAdministration {
     private synchronized Verdict<ChannelId> joinNow(Block configBlock) {
         Optional<Rejection> busy = snapshots.obstacle();
         return busy.<Verdict<ChannelId>>map(Verdict::rejected)
-                .orElseGet(
-                        () -> ChannelConfig.ofBlock(configBlock, options.node().provider())
-                                .then(config -> unlessJoined(config.channel()))
-                                .then(channel -> create(channel, configBlock))
-                                .then(this::open));
+                .orElseGet(() -> ChannelConfig.ofBlock(
+                                configBlock, options.nodeOptions().provider())
+                        .then(config -> unlessJoined(config.channel()))
+                        .then(channel -> create(channel, configBlock))
+                        .then(this::open));
     }
 
     private synchronized Verdict<ChannelId> unlessJoined(ChannelId channel) {
@@ -294,7 +295,7 @@ final class NodeChannels implements ChannelAdministration {
         Map<ChannelId, String> excluded = new TreeMap<>();
         open.names()
                 .forEach(channel -> wiring.trust()
-                        .exclusion(channel, options.node().identity().serialized())
+                        .exclusion(channel, options.nodeOptions().identity().serialized())
                         .ifPresent(why -> excluded.put(channel, why.toString())));
         Map<ChannelId, String> failed = new TreeMap<>(notTakenOver);
         failed.putAll(unjoined);

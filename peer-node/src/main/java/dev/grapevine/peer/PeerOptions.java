@@ -216,8 +216,9 @@ public record PeerOptions(
     /**
      * Returns the peer's identity, TLS credentials, listen address and data directory.
      *
-     * <p>The result exposes internal types. Change these settings with {@link #with(String, Object)}.
+     * @deprecated The result exposes internal types. Change these settings with {@link #with(String, Object)}.
      */
+    @Deprecated
     public NodeOptions node() {
         return nodeOptions;
     }
@@ -225,8 +226,9 @@ public record PeerOptions(
     /**
      * Returns the settings of the ledger, of chaincode and of the services for clients.
      *
-     * <p>The result is an internal type. Change these settings with {@link #with(String, Object)}.
+     * @deprecated The result is an internal type. Change these settings with {@link #with(String, Object)}.
      */
+    @Deprecated
     public ServiceSettings services() {
         return serviceSettings;
     }

@@ -80,9 +80,9 @@ final class PeerParts implements NodeParts {
         this.options = options;
         this.resources = resources;
         this.runtime = runtime;
-        runtime.atEnd(GoPeerLock.take(options.node().storage())::close);
+        runtime.atEnd(GoPeerLock.take(options.nodeOptions().storage())::close);
         LedgerDirectory ledgers =
-                LedgerDirectory.open(options.node().storage().resolve("ledgers"), options.snapshots(), meters);
+                LedgerDirectory.open(options.nodeOptions().storage().resolve("ledgers"), options.snapshots(), meters);
         runtime.atEnd(ledgers::close);
         node = runtime.calls().await(() -> new PeerNode(ports(trust, transport), options.settings()));
         ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());
@@ -90,7 +90,7 @@ final class PeerParts implements NodeParts {
                 ledgers,
                 validation(options, resources.workers()),
                 trust,
-                options.node().storage(),
+                options.nodeOptions().storage(),
                 access,
                 node,
                 runtime.loop(),
@@ -103,10 +103,12 @@ final class PeerParts implements NodeParts {
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
         pruning = new PeerPruning(channels.open(), options, resources.control());
-        PeerBackup backup = options.services().backups().forPeer(options.node().storage(), ledgers);
+        PeerBackup backup = options.serviceSettings()
+                .backups()
+                .forPeer(options.nodeOptions().storage(), ledgers);
         verification = new PeerVerification(channels.open(), options, meters, Instant::now, resources.control());
-        LoopReports reports =
-                new LoopReports(node, runtime.calls(), options.node().identity().mspId());
+        LoopReports reports = new LoopReports(
+                node, runtime.calls(), options.nodeOptions().identity().mspId());
         PeerRepair repair = new PeerRepair(options, ledgers, channels, reports, verification);
         LedgerOperations operations = new LedgerOperations(
                 new PeerOperations(channels.open(), backup, pruning, verification, repair), resources.control());
@@ -117,7 +119,7 @@ final class PeerParts implements NodeParts {
     }
 
     private PeerPorts ports(ConfiguredTrust trust, GrpcTransport transport) {
-        Optional<NodeOptions.Tls> tls = options.node().tls();
+        Optional<NodeOptions.Tls> tls = options.nodeOptions().tls();
         MemberPorts member = runtime.ports(transport);
         return new PeerPorts(
                 member,
@@ -143,10 +145,10 @@ final class PeerParts implements NodeParts {
 
     static ValidationSettings validation(PeerOptions options, Executor workers) {
         return validation(
-                options.node().identity().mspId(),
+                options.nodeOptions().identity().mspId(),
                 options.settings(),
-                options.services(),
-                options.node().provider(),
+                options.serviceSettings(),
+                options.nodeOptions().provider(),
                 workers);
     }
 

@@ -45,8 +45,8 @@ final class PeerPruning {
     /** @param control runs tasks that may wait */
     PeerPruning(ServedChannels channels, PeerOptions options, Executor control) {
         this.channels = channels;
-        this.retention = options.services().retention();
-        this.managed = List.of(options.node().storage().resolve("ledgers"), options.snapshots());
+        this.retention = options.serviceSettings().retention();
+        this.managed = List.of(options.nodeOptions().storage().resolve("ledgers"), options.snapshots());
         this.control = control;
     }
 

@@ -66,12 +66,12 @@ record PeerServices(
 
     /** The chaincodes of applications. They are closed with the peer. */
     HostedChaincodes chaincodes() throws IOException {
-        ChaincodeSettings settings = options.services().chaincode();
-        SigningIdentity self = options.node().identity();
+        ChaincodeSettings settings = options.serviceSettings().chaincode();
+        SigningIdentity self = options.nodeOptions().identity();
         ChaincodeHost host = new ChaincodeHost(
                 self,
-                options.node().storage(),
-                options.node().tls().isPresent(),
+                options.nodeOptions().storage(),
+                options.nodeOptions().tls().isPresent(),
                 settings.launch(),
                 new Invocation.Limits(
                         options.get(LedgerKeys.TOTAL_QUERY_LIMIT),
@@ -98,11 +98,13 @@ record PeerServices(
 
     /** @param tlsCertificateHash of the certificate that the peer's server presents */
     List<ServerServiceDefinition> all(HostedChaincodes chaincodes, PeerAdmin admin, ByteString tlsCertificateHash) {
-        ServiceSettings settings = options.services();
+        ServiceSettings settings = options.serviceSettings();
         ServedChannels channels = administration.open();
         VisiblePeers peers = new GossipedPeers(node, runtime.calls(), resources.services());
-        boolean boundToTls =
-                options.node().tls().filter(NodeOptions.Tls::clientAuthRequired).isPresent();
+        boolean boundToTls = options.nodeOptions()
+                .tls()
+                .filter(NodeOptions.Tls::clientAuthRequired)
+                .isPresent();
 
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(GossipServer.forClients(
@@ -132,14 +134,14 @@ record PeerServices(
     }
 
     private EndorserService endorser(HostedChaincodes chaincodes, int concurrency) {
-        ServiceSettings settings = options.services();
+        ServiceSettings settings = options.serviceSettings();
         Optional<Duration> window =
                 settings.chaincode().checksTime() ? Optional.of(settings.authenticationTimeWindow()) : Optional.empty();
         return new EndorserService(
                 administration.open(),
                 administration,
                 access,
-                options.node().identity(),
+                options.nodeOptions().identity(),
                 chaincodes,
                 new EndorserSettings(concurrency, window, metrics));
     }
@@ -155,14 +157,15 @@ record PeerServices(
                                 access.clock(),
                                 config.pullRetryThreshold(),
                                 config.deliverImplicitCollectionsToAllReaders())),
-                new DeliverService.Limits(access.clock(), options.services().authenticationTimeWindow(), boundToTls),
+                new DeliverService.Limits(
+                        access.clock(), options.serviceSettings().authenticationTimeWindow(), boundToTls),
                 resources.services(),
                 ClientCertificates::current);
     }
 
     private GatewayService gateway(VisiblePeers peers, EndorserService endorser) {
-        GatewaySettings settings = options.services().gateway();
-        Optional<NodeOptions.Tls> tls = options.node().tls();
+        GatewaySettings settings = options.serviceSettings().gateway();
+        Optional<NodeOptions.Tls> tls = options.nodeOptions().tls();
         Connections connections = new Connections(
                 resources.network(),
                 resources.services(),

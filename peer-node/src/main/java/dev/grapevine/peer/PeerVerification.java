@@ -57,7 +57,7 @@ final class PeerVerification {
     PeerVerification(
             ServedChannels channels, PeerOptions options, Meters meters, Supplier<Instant> clock, Executor control) {
         this.channels = channels;
-        this.data = options.node().storage();
+        this.data = options.nodeOptions().storage();
         this.options = options;
         this.meters = meters;
         this.clock = clock;

@@ -75,7 +75,8 @@ public final class Repairs {
                 result.addLedgersBuilder().setChannel(channel.name()).setFailure(Printable.reason(e));
             }
         }
-        return result.addAllDamagedPackages(PackageFiles.damageIn(options.node().storage()))
+        return result.addAllDamagedPackages(
+                        PackageFiles.damageIn(options.nodeOptions().storage()))
                 .build();
     }
 
@@ -107,9 +108,9 @@ public final class Repairs {
             case BACKUP ->
                 Beginning.backup(
                         channel,
-                        options.services()
+                        options.serviceSettings()
                                 .backups()
-                                .forPeer(options.node().storage(), ledgers)
+                                .forPeer(options.nodeOptions().storage(), ledgers)
                                 .backups(),
                         request.getBackup());
             case BEGINNING_NOT_SET -> Beginning.GENESIS;

@@ -105,10 +105,10 @@ public final class StoppedPeer {
      */
     public static void change(PeerOptions options, Operation operation) throws IOException {
         change(
-                options.node().storage(),
-                options.node().identity().mspId(),
+                options.nodeOptions().storage(),
+                options.nodeOptions().identity().mspId(),
                 options.settings(),
-                options.services(),
+                options.serviceSettings(),
                 operation);
     }
 

@@ -189,7 +189,8 @@ class EarlierVersionsTest {
     }
 
     private OrdererServer startOrderer() throws IOException {
-        SigningIdentity self = options("crypto/orderer", "OrdererMSP").node().identity();
+        SigningIdentity self =
+                options("crypto/orderer", "OrdererMSP").nodeOptions().identity();
         return OrdererServer.start(
                 DevelopmentOrderer.open(folder.resolve("orderer"), self, SignatureProvider.fastest()),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -216,7 +217,7 @@ class EarlierVersionsTest {
                 .build();
         try {
             SigningIdentity administrator =
-                    options("crypto/admin", "Org1MSP").node().identity();
+                    options("crypto/admin", "Org1MSP").nodeOptions().identity();
             TestNetwork.submit(
                     orderer,
                     SignedEnvelope.of(

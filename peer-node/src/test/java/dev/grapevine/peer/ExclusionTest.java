@@ -169,17 +169,17 @@ class ExclusionTest {
                         "passing.org1.example",
                         network.org1.material().nodes().get(1).role());
         X509SigningIdentity identity = X509SigningIdentity.of(
-                        usual.node().msp(),
+                        usual.nodeOptions().msp(),
                         certificate.pem(),
                         certificate.privateKey(),
-                        usual.node().provider())
+                        usual.nodeOptions().provider())
                 .value();
-        NodeOptions node = usual.node();
+        NodeOptions node = usual.nodeOptions();
         return new PeerOptions(
                 new NodeOptions(
                         node.msp(), identity, node.provider(), node.tls(), node.listenAddress(), node.storage()),
                 usual.settings(),
-                usual.services());
+                usual.serviceSettings());
     }
 
     @Test

@@ -40,7 +40,7 @@ class ForkedPeerTest {
             network.submit("second");
             eventually(() -> assertThat(healthy.ledger(CHANNEL).height()).isEqualTo(3));
             healthy.stop().join();
-            plantValidCodeInBlockOne(options.node().storage());
+            plantValidCodeInBlockOne(options.nodeOptions().storage());
 
             GossipPeer forked = network.start(network.options(0, anchor));
             GossipPeer third = join(network, others.get(0));

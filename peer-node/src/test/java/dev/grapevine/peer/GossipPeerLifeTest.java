@@ -54,7 +54,7 @@ class GossipPeerLifeTest {
         leaves.join(network.genesis).join();
         network.submit("before");
         eventually(() -> assertThat(height(leaves)).isEqualTo(2));
-        String incarnation = Files.readString(options.node().storage().resolve("incarnation"));
+        String incarnation = Files.readString(options.nodeOptions().storage().resolve("incarnation"));
 
         leaves.close();
         eventually(() -> assertThat(stays.peers().join()).isEmpty());
@@ -65,7 +65,7 @@ class GossipPeerLifeTest {
         assertThat(again.channels()).containsExactly(CHANNEL);
         assertThat(height(again)).isGreaterThanOrEqualTo(2);
         assertThat(Long.parseUnsignedLong(
-                        Files.readString(options.node().storage().resolve("incarnation"))))
+                        Files.readString(options.nodeOptions().storage().resolve("incarnation"))))
                 .isGreaterThan(Long.parseUnsignedLong(incarnation));
         eventually(() -> assertThat(again.peers().join())
                 .extracting(member -> member.pkiId())
@@ -97,7 +97,7 @@ class GossipPeerLifeTest {
         GossipPeer whole = network.start(options);
         whole.join(network.genesis).join();
         whole.close();
-        Path missing = options.node().storage().resolve("ledgers/" + CHANNEL + "/chain/CURRENT");
+        Path missing = options.nodeOptions().storage().resolve("ledgers/" + CHANNEL + "/chain/CURRENT");
         byte[] content = Files.readAllBytes(missing);
         Files.writeString(missing, "damaged");
         GossipPeer peer = network.start(options);
@@ -168,7 +168,7 @@ class GossipPeerLifeTest {
         whole.join(network.genesis).join();
         assertThat(whole.health().join()).isEmpty();
         whole.close();
-        Files.writeString(options.node().storage().resolve("ledgers/" + CHANNEL + "/chain/CURRENT"), "damaged");
+        Files.writeString(options.nodeOptions().storage().resolve("ledgers/" + CHANNEL + "/chain/CURRENT"), "damaged");
 
         GossipPeer damaged = network.start(options);
 
@@ -185,7 +185,7 @@ class GossipPeerLifeTest {
     void saysThatAChannelWasJoinedInVain() throws Exception {
         PeerOptions options = network.options(0, TestNetwork.freeAddress());
         GossipPeer peer = network.start(options);
-        Path inTheWay = Files.createDirectory(options.node().storage().resolve("incarnation.new"));
+        Path inTheWay = Files.createDirectory(options.nodeOptions().storage().resolve("incarnation.new"));
 
         assertThat(peer.join(network.genesis).join().rejection().detail()).contains("cannot save the incarnation");
 

@@ -45,12 +45,12 @@ class PeerOptionsTest {
     void readsAnMspDirectoryAndATlsFolder() {
         PeerOptions options = embedded().withTls(files.resolve("tls"));
 
-        assertThat(options.node().identity().mspId()).isEqualTo(org.mspId());
-        assertThat(options.node().listenAddress()).isEqualTo(ENDPOINT);
+        assertThat(options.nodeOptions().identity().mspId()).isEqualTo(org.mspId());
+        assertThat(options.nodeOptions().listenAddress()).isEqualTo(ENDPOINT);
         assertThat(options.settings().discovery().endpoint()).isEqualTo(ENDPOINT);
         assertThat(options.settings().election().useLeaderElection()).isTrue();
         assertThat(options.settings().state().enabled()).isTrue();
-        assertThat(options.node().tls())
+        assertThat(options.nodeOptions().tls())
                 .hasValueSatisfying(tls -> assertThat(tls.clientAuthRequired()).isTrue());
     }
 

@@ -129,8 +129,8 @@ class SampleConfigurationTest {
 
         assertThat(configuration.unknownKeys()).isEmpty();
         PeerOptions options = PeerOptions.of(configuration);
-        assertThat(options.node().identity().mspId()).isEqualTo(org.mspId());
-        assertThat(options.node().tls())
+        assertThat(options.nodeOptions().identity().mspId()).isEqualTo(org.mspId());
+        assertThat(options.nodeOptions().tls())
                 .hasValueSatisfying(tls -> assertThat(tls.clientAuthRequired()).isFalse());
     }
 }

@@ -62,7 +62,7 @@ class UnopenedChannelTest {
         GossipPeer whole = network.start(options);
         whole.join(network.genesis).join().value();
         whole.close();
-        Files.writeString(options.node().storage().resolve("ledgers/" + CHANNEL + "/chain/CURRENT"), "damaged");
+        Files.writeString(options.nodeOptions().storage().resolve("ledgers/" + CHANNEL + "/chain/CURRENT"), "damaged");
         network.start(options);
         connection = network.connect(address);
     }

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 public final class Changed {
     private Changed() {}
 
-    /** Returns a copy in whose component {@code values} one key is set. */
+    /** Returns a copy with one key set in its {@link SettingValues}. */
     public static <R extends Record, T> R with(R record, Key<T> key, T value) {
         return change(record, "values", values -> ((SettingValues) values).with(key, value));
     }

@@ -248,7 +248,8 @@ final class ChaincodeNetwork implements AutoCloseable {
                     .withElection(ElectionConfig.defaults().leading())
                     .withPrivateData(privateData);
             running = GossipPeer.create(
-                    new PeerOptions(embedded.node(), settings, services.withStateDatabase(database)).withLaunch(launch),
+                    new PeerOptions(embedded.nodeOptions(), settings, services.withStateDatabase(database))
+                            .withLaunch(launch),
                     resources,
                     meters);
             running.start().join();

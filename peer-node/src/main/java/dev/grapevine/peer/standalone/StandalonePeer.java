@@ -105,7 +105,7 @@ public final class StandalonePeer implements AutoCloseable {
     }
 
     private GossipPeer create(PeerOptions options) {
-        SigningIdentity self = options.node().identity();
+        SigningIdentity self = options.nodeOptions().identity();
         host.identities()
                 .accept(List.of(new ValidIdentity(self.pkiId(), self.mspId(), self.serialized(), Instant.MAX)));
         return GossipPeer.create(options, resources, meters);
@@ -252,7 +252,7 @@ public final class StandalonePeer implements AutoCloseable {
         try {
             PeerOptions renewed = PeerOptions.of(configuration);
             Instant now = Instant.now();
-            return renewed.node().certificates().stream()
+            return renewed.nodeOptions().certificates().stream()
                     .filter(certificate -> certificate.hasExpired(now))
                     .findFirst()
                     .map(expired -> Verdict.<PeerOptions>rejected(

@@ -67,24 +67,26 @@ final class BenchPeer {
      */
     BenchPeer(PeerOptions options, NodeResources resources, Meters meters, ByteString genesis, Storage storage)
             throws IOException {
-        this.pkiId = options.node().identity().pkiId();
+        this.pkiId = options.nodeOptions().identity().pkiId();
         this.resources = resources;
         this.loop = new EventLoop("bench-loop", resources.workers(), Throwable::printStackTrace);
         this.calls = new LoopCalls(loop);
         this.ledger = storage.open(loop);
-        this.trust = new ConfiguredTrust(options.node().msp(), options.node().provider());
-        NodeOptions.Tls tls = options.node().tls().orElseThrow();
+        this.trust = new ConfiguredTrust(
+                options.nodeOptions().msp(), options.nodeOptions().provider());
+        NodeOptions.Tls tls = options.nodeOptions().tls().orElseThrow();
         GrpcTransport transport = GrpcTransport.secured(
                 options.settings().comm(),
                 new TlsSettings(tls.server(), tls.client(), true, tls.trust(List.of())),
                 resources.network(),
                 loop);
         this.node = calls.await(() -> new PeerNode(ports(options, transport, meters), options.settings()));
-        calls.await(() -> node.shareData(new FileDataStorage(options.node().storage())));
+        calls.await(
+                () -> node.shareData(new FileDataStorage(options.nodeOptions().storage())));
         Admission admission =
                 new Admission(AdmissionLimits.ofProcess(), (from, why) -> loop.execute(() -> node.refused(from, why)));
         this.server = GossipServer.start(
-                options.node().listenAddress(), resources, transport, admission, List.of(), Meters.NONE);
+                options.nodeOptions().listenAddress(), resources, transport, admission, List.of(), Meters.NONE);
         this.channel = calls.await(
                 () -> node.join(trust.open(Material.CHANNEL, genesis).value(), ledger));
         onCommit(block -> height = block.number() + 1);
@@ -96,7 +98,7 @@ final class BenchPeer {
                         loop,
                         loop,
                         transport,
-                        options.node().identity(),
+                        options.nodeOptions().identity(),
                         trust.crypto(),
                         IncarnationStore.inMemory(),
                         MembershipSnapshotStore.NONE,
