@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A StatsD server on TCP that stores the last line of each name, and compares a Grapevine peer's lines with a Go peer's. */
 public final class StatsdServer implements AutoCloseable {
@@ -79,8 +80,10 @@ public final class StatsdServer implements AutoCloseable {
         return List.copyOf(lines.values());
     }
 
+    /** A commit alone is not enough, because it may be that of another peer's transaction. */
     public boolean hasReportedATransaction() {
-        return lines.keySet().stream().anyMatch(name -> name.matches(".*transaction_count.*shop.*"));
+        return Stream.of(".*transaction_count.*shop.*", ".*request_duration.*Endorse.OK")
+                .allMatch(series -> lines.keySet().stream().anyMatch(name -> name.matches(series)));
     }
 
     /** Returns the Go peer's lines about a transaction that the Grapevine peer lacks, or sends with another kind. */

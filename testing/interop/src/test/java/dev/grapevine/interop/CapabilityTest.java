@@ -18,7 +18,8 @@ class CapabilityTest {
     void anUnsupportedCapabilityStopsTheChannelAndSaysWhich() {
         try (FabricNetwork network = FabricNetwork.start("capability")) {
             GrapevineNode node = network.joinGrapevine();
-            network.submit(10, 500);
+            // A BFT orderer may spread several envelopes over more than one block.
+            network.submit(1, 500);
             FabricNetwork.awaitHeight(Duration.ofSeconds(20), 2, network.goPeers());
 
             new ChannelAdministration(network).change(ConfigEdits.applicationCapability("V9_9"));

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -111,6 +112,8 @@ public final class SampleChaincode implements AutoCloseable {
                     join(List.of("--package-id=" + packageId), definition));
         }
         GoPeer other = network.peer0OfOrg2();
+        // The endorsements of the commit match only once both peers have both approvals.
+        FabricNetwork.awaitHeight(Duration.ofSeconds(60), other.height(), List.of(network.peer0()));
         succeed(
                 network,
                 network.peer0(),
