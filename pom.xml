@@ -429,10 +429,18 @@
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <configuration><doclint>all,-missing</doclint></configuration>
-            <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
+            <!-- The API spans the modules, so each of them carries the one Javadoc that config/javadoc has written. -->
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals><goal>jar</goal></goals>
+                <configuration>
+                  <classesDirectory>${maven.multiModuleProjectDirectory}/target/javadoc</classesDirectory>
+                  <classifier>javadoc</classifier>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
