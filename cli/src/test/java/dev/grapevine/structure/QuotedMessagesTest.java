@@ -1,11 +1,9 @@
 package dev.grapevine.structure;
 
+import static dev.grapevine.structure.SourceTree.read;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -50,13 +48,5 @@ class QuotedMessagesTest {
                 .filter(file -> file.toString().contains("/src/main/"))
                 .map(file -> read(file).replaceAll("\"\\s*\\+ \"", ""))
                 .collect(joining());
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

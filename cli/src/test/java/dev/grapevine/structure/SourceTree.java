@@ -28,4 +28,12 @@ final class SourceTree {
             throw new UncheckedIOException(e);
         }
     }
+
+    static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 }

@@ -9,21 +9,24 @@ import dev.grapevine.node.operations.OperationsEndpoint;
 import dev.grapevine.node.operations.OperationsTls;
 import dev.grapevine.node.operations.Pages;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /** The operations endpoint of a node. */
+@PublicApi
 public final class NodeOperations {
     private NodeOperations() {}
 
     /**
-     * Serves a running node's health, metrics and log levels. More pages can be {@linkplain OperationsEndpoint#pages added}.
+     * Serves a running node's health checks, metrics and log levels over HTTP. An application can
+     * {@linkplain OperationsEndpoint#pages add routes}.
      *
-     * @param version what {@code /version} says
-     * @param meters those that the node reports to
-     * @return to be closed before the node; empty if the settings name no address
+     * @param version the version that {@code /version} reports
+     * @param meters the meters with which the node was created
+     * @return the endpoint, which must be closed before the node; empty if the settings name no address
      * @throws IOException if the address cannot be bound or a TLS file cannot be used
      */
     public static Optional<OperationsEndpoint> start(
@@ -33,10 +36,11 @@ public final class NodeOperations {
     }
 
     /**
-     * Serves a node that may still be starting, for deployments that use {@code /healthz} as a liveness probe, as Fabric's do. That route then
-     * answers at once and fails only if a restart would help, and {@code /readyz} has the other checks.
+     * Serves a node that may still be starting, for deployments that use {@code /healthz} as a liveness probe, as
+     * Fabric's do. That route then responds at once and fails only if a restart would help, and {@code /readyz} has the
+     * other checks.
      *
-     * @param started what {@link GossipMember#start} has returned
+     * @param started the future that {@link GossipMember#start} has returned
      */
     public static Optional<OperationsEndpoint> startEarly(
             OperationsSettings settings,

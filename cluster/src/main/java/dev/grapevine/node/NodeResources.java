@@ -94,11 +94,34 @@ public final class NodeResources implements AutoCloseable {
         return new NodeResources(memory, NettyThreads.create(networkThreads, memory), workerThreads);
     }
 
-    /** With network threads of another kind, which are closed with the others, and a worker for each of them. */
-    public static NodeResources of(NettyThreads network, int threads) {
-        return new NodeResources(new MemoryWatch(), network, threads);
+    /** Uses the given network threads, and closes them with the others. */
+    @Internal
+    public static NodeResources using(NettyThreads network, int workerThreads) {
+        return new NodeResources(new MemoryWatch(), network, workerThreads);
     }
 
+    /**
+     * Uses the given network threads.
+     *
+     * @deprecated the parameter has an internal type; use {@link #create(int, int)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public static NodeResources of(NettyThreads network, int threads) {
+        return using(network, threads);
+    }
+
+    @Internal
+    public NettyThreads netty() {
+        return network;
+    }
+
+    /**
+     * Returns the network threads.
+     *
+     * @deprecated the result has an internal type
+     */
+    @Deprecated
     public NettyThreads network() {
         return network;
     }
@@ -143,9 +166,21 @@ public final class NodeResources implements AutoCloseable {
                         ofWorkers.isAnyAtWork()));
     }
 
-    /** Where a server's calls are served. */
-    public CallThreads callThreads() {
+    /** Returns the threads that serve a gRPC server's calls. */
+    @Internal
+    public CallThreads serverThreads() {
         return new CallThreads(services, services::hasRoom);
+    }
+
+    /**
+     * Returns the threads that serve a gRPC server's calls.
+     *
+     * @deprecated the result has an internal type; use {@link #services}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public CallThreads callThreads() {
+        return serverThreads();
     }
 
     /**

@@ -161,7 +161,7 @@ public final class NodeRuntime<P extends NodeParts> {
         PoolWatch pools = new PoolWatch(loop, resources::loads);
         life.atEnd(loop.every(PoolWatch.INTERVAL, pools::sample)::cancel);
         ServerProbe probe = new ServerProbe(
-                server.address(), resources.network(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
+                server.address(), resources.netty(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
         life.atEnd(() -> leave(member));
         life.atEnd(() -> running = null);
         calls.await(() -> {
@@ -205,9 +205,9 @@ public final class NodeRuntime<P extends NodeParts> {
                 .map(tls -> GrpcTransport.secured(
                         settings.comm(),
                         new TlsSettings(tls.server(), tls.client(), tls.clientAuthRequired(), tls.trust(List.of())),
-                        resources.network(),
+                        resources.netty(),
                         loop))
-                .orElseGet(() -> GrpcTransport.withoutTls(settings.comm(), resources.network(), loop));
+                .orElseGet(() -> GrpcTransport.withoutTls(settings.comm(), resources.netty(), loop));
     }
 
     /** The world as a member of this node touches it. */

@@ -105,7 +105,7 @@ class NodeChecksTest {
                 pools,
                 new FileDataStorage(Path.of("unused")),
                 new LoopCalls(loop),
-                new ServerProbe(address, resources.network(), Optional.empty(), Duration.ZERO));
+                new ServerProbe(address, resources.netty(), Optional.empty(), Duration.ZERO));
     }
 
     private List<String> health(NodeChecks checks) {

@@ -31,7 +31,7 @@ class NodeResourcesTest {
         NodeResources resources = NodeResources.create();
         resources.close();
 
-        assertThat(resources.network().group().isTerminated()).isTrue();
+        assertThat(resources.netty().group().isTerminated()).isTrue();
         assertThatThrownBy(() -> resources.workers().execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
         assertThatThrownBy(() -> resources.services().execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
         resources.close();

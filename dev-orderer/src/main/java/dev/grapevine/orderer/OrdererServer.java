@@ -73,10 +73,10 @@ public final class OrdererServer implements AutoCloseable {
             throws IOException {
         boolean mutual = tls.filter(with -> !with.clientRoots().isEmpty()).isPresent();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
-                .bossEventLoopGroup(resources.network().group())
-                .workerEventLoopGroup(resources.network().group())
+                .bossEventLoopGroup(resources.netty().group())
+                .workerEventLoopGroup(resources.netty().group())
                 .directExecutor()
-                .callExecutor(resources.callThreads())
+                .callExecutor(resources.serverThreads())
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .permitKeepAliveTime(KEEP_ALIVE_FLOOR_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
@@ -86,7 +86,7 @@ public final class OrdererServer implements AutoCloseable {
         new Admission(
                         AdmissionLimits.ofProcess(INCOMPLETE_REQUEST_BYTES),
                         (from, why) -> log.debug("Closed a client connection: client={} reason={}", from, why))
-                .guard(builder, resources.network().server());
+                .guard(builder, resources.netty().server());
         if (tls.isPresent()) {
             builder.sslContext(tls.get().context());
         }

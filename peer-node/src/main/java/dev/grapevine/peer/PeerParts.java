@@ -126,7 +126,7 @@ final class PeerParts implements NodeParts {
                 trust,
                 new GrpcOrdererStreams(
                         runtime.loop(),
-                        resources.network(),
+                        resources.netty(),
                         ordererTls(tls),
                         options.settings().deliver(),
                         member.memory()),

@@ -80,8 +80,7 @@ record PeerServices(
                                 options.get(PrivateDataKeys.REQUIRED_PEER_COUNT),
                                 options.get(PrivateDataKeys.MAX_PEER_COUNT))),
                 new ChaincodeHost.Timeouts(settings.executeTimeout(), settings.startTimeout()),
-                new ChaincodeHost.Threads(
-                        runtime.loop(), resources.services(), resources.control(), resources.network()),
+                new ChaincodeHost.Threads(runtime.loop(), resources.services(), resources.control(), resources.netty()),
                 meters,
                 metrics,
                 new EndorsedPrivateData(node, runtime.loop())::secure,
@@ -167,7 +166,7 @@ record PeerServices(
         GatewaySettings settings = options.serviceSettings().gateway();
         Optional<NodeOptions.Tls> tls = options.nodeOptions().tls();
         Connections connections = new Connections(
-                resources.network(),
+                resources.netty(),
                 resources.services(),
                 new Connections.Tls(
                         tls.isPresent(), tls.map(secured -> secured.client().keyManager())),

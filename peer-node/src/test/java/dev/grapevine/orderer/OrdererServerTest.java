@@ -181,7 +181,7 @@ class OrdererServerTest {
                 tls(peer).hash(),
                 new GrpcOrdererStreams(
                         loop,
-                        resources.network(),
+                        resources.netty(),
                         OrdererTls.mutual(tls(peer).keyManager()),
                         settings,
                         MemoryBudget.AMPLE),

@@ -105,9 +105,9 @@ final class ScratchNetwork {
 
     private Server startServer() throws IOException {
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddresses.forString(HOST), 0))
-                .bossEventLoopGroup(resources.network().group())
-                .workerEventLoopGroup(resources.network().group())
-                .channelType(resources.network().server())
+                .bossEventLoopGroup(resources.netty().group())
+                .workerEventLoopGroup(resources.netty().group())
+                .channelType(resources.netty().server())
                 .directExecutor()
                 .sslContext(GrpcSslContexts.configure(
                                 SslContextBuilder.forServer(credentials(tls).keyManager()))

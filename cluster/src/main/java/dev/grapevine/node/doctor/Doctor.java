@@ -42,7 +42,7 @@ public final class Doctor {
                 own.identity(),
                 own.tls().map(NodeOptions.Tls::client),
                 Advertised.all(discovery()).stream().map(Advertised::address).toList(),
-                resources.network(),
+                resources.netty(),
                 clock);
     }
 

@@ -1,6 +1,7 @@
 package dev.grapevine.node.metrics;
 
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.metrics.Metric;
 import dev.grapevine.proto.metrics.Metric.Kind;
 import java.util.ArrayList;
@@ -11,7 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** Meters that Prometheus can scrape, and that a {@link StatsdReporter} can send. */
+/** Collects metrics for the operations endpoint, which serves them to Prometheus. */
+@PublicApi
 public final class PrometheusMeters implements Meters {
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 

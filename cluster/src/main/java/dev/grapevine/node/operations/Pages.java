@@ -2,6 +2,7 @@ package dev.grapevine.node.operations;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
@@ -27,6 +28,7 @@ public final class Pages {
      * @param health everything that an operator should see to, for {@code /readyz} and {@code /healthz}
      * @param meters what {@code /metrics} shows; empty if metrics are off
      */
+    @Internal
     public static Pages of(
             String version,
             HealthCheck liveness,

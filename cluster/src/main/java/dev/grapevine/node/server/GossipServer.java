@@ -45,9 +45,9 @@ public final class GossipServer {
         InetSocketAddress address =
                 Endpoint.parseListening(listenAddress).value().toListen();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
-                .bossEventLoopGroup(resources.network().group())
-                .workerEventLoopGroup(resources.network().group());
-        transport.configure(builder, resources.callThreads(), admission);
+                .bossEventLoopGroup(resources.netty().group())
+                .workerEventLoopGroup(resources.netty().group());
+        transport.configure(builder, resources.serverThreads(), admission);
         List<ServerServiceDefinition> all =
                 Stream.concat(Stream.of(transport.service()), services.stream()).toList();
         builder.addServices(all);

@@ -34,6 +34,7 @@ public interface KeySource {
      * @param directory searched before the MSP directory's {@code keystore}
      */
     record KeyFiles(Optional<Path> directory) implements KeySource {
+        @Internal
         @Override
         public PayloadSigner signerOf(PublicKey key, Path mspDirectory, SignatureProvider provider, HashFamily hashes)
                 throws RefusedException {

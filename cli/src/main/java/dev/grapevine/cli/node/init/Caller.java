@@ -74,7 +74,7 @@ final class Caller implements AutoCloseable {
     Contact probe(String address, SigningIdentity identity) {
         TlsCredentials tls =
                 TlsCredentials.ofFiles(folder.resolve(PeerFolder.TLS_CERTIFICATE), folder.resolve(PeerFolder.TLS_KEY));
-        return new HandshakeProbe(identity, Optional.of(tls), List.of(), resources.network(), Clock.systemUTC())
+        return new HandshakeProbe(identity, Optional.of(tls), List.of(), resources.netty(), Clock.systemUTC())
                 .call(address);
     }
 

@@ -74,7 +74,7 @@ final class BenchNetwork implements AutoCloseable {
         this.chain =
                 new SharedChain(genesis, BlockHash.ofHeader(material.genesis().getHeader()));
         if (!mortal) {
-            resources.add(NodeResources.of(CountedLoops.create(PROCESSORS, bytes), PROCESSORS));
+            resources.add(NodeResources.using(CountedLoops.create(PROCESSORS, bytes), PROCESSORS));
         }
     }
 
@@ -98,7 +98,7 @@ final class BenchNetwork implements AutoCloseable {
     /** Makes one more peer listen. */
     BenchPeer add() throws IOException {
         if (mortal) {
-            resources.add(NodeResources.of(CountedLoops.create(1, bytes), 1));
+            resources.add(NodeResources.using(CountedLoops.create(1, bytes), 1));
         }
         int number = peers.size();
         Path storage = Files.createDirectory(settings.folder().resolve("storage" + number));

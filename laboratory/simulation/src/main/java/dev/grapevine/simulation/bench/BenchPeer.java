@@ -78,7 +78,7 @@ final class BenchPeer {
         GrpcTransport transport = GrpcTransport.secured(
                 options.settings().comm(),
                 new TlsSettings(tls.server(), tls.client(), true, tls.trust(List.of())),
-                resources.network(),
+                resources.netty(),
                 loop);
         this.node = calls.await(() -> new PeerNode(ports(options, transport, meters), options.settings()));
         calls.await(
@@ -205,7 +205,7 @@ final class BenchPeer {
     /** Hangs: its connections and its port stay, nobody answers there any more. Ends with {@link #end}. */
     void hang(CompletableFuture<Void> until) {
         loop.close();
-        resources.network().group().forEach(thread -> thread.execute(until::join));
+        resources.netty().group().forEach(thread -> thread.execute(until::join));
     }
 
     /** An ordering service that has no blocks, for leaders to wait at. */

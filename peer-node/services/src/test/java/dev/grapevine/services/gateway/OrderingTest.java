@@ -43,7 +43,7 @@ class OrderingTest {
 
     private final NodeResources resources = NodeResources.create(1, 1);
     private final Connections connections = new Connections(
-            resources.network(),
+            resources.netty(),
             resources.services(),
             new Connections.Tls(false, Optional.empty()),
             Duration.ofSeconds(5));

@@ -25,7 +25,7 @@ class RemoteCallsTest {
 
     @AutoClose
     private final Connections connections = new Connections(
-            resources.network(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
+            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
 
     private final RemoteCalls calls = new RemoteCalls(connections, new RecentFailures(), new IncomingAnswers(1 << 20));
 

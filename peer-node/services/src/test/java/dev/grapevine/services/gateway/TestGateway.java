@@ -64,7 +64,7 @@ final class TestGateway implements AutoCloseable {
 
     private final NodeResources resources = NodeResources.create(1, 1);
     private final Connections connections = new Connections(
-            resources.network(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
+            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
     private final List<Loopback> endorsers = new ArrayList<>();
     private final Loopback loopback;
 
