@@ -57,6 +57,9 @@ public final class BccspReader {
                                     .map(id -> Map.of("SKI", id.getKey(), "ID", id.getValue()))
                                     .toList());
         }
+        if (source instanceof KeySource.KeyFiles files) {
+            return SettingValues.DEFAULTS.with(IdentityKeys.KEY_STORE, files.directory());
+        }
         return SettingValues.DEFAULTS;
     }
 

@@ -102,7 +102,7 @@ public final class KeyChanges {
             case LIST, PATHS -> !(value instanceof Map);
             default -> !(value instanceof Map || value instanceof Collection);
         };
-        if (!fits || value instanceof Object[]) {
+        if (!fits || (value != null && value.getClass().isArray())) {
             throw new IllegalArgumentException(
                     key + " cannot be " + (value instanceof Map ? "a map" : fits ? "an array" : "a list"));
         }

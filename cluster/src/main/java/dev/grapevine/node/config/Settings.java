@@ -91,6 +91,11 @@ public final class Settings implements ValueSource {
         return (Optional<T>) value;
     }
 
+    /** Returns whether a key is left out. An empty text counts as a value in a file, but not in a change. */
+    boolean omits(Key<?> key) {
+        return isFile ? raw(key.name()).isEmpty() : find(key).isEmpty();
+    }
+
     private boolean isGiven(Key<?> key) {
         return keys().stream().anyMatch(name -> KeyCatalogue.find(name).equals(Optional.of(key)));
     }

@@ -50,8 +50,7 @@ public record TlsConfiguration(
 
     /** Reads the files of the peer's own port. The result is empty if TLS is off. */
     public static Optional<TlsConfiguration> ofPeer(Settings settings) {
-        if (settings.find(TlsKeys.ENABLED).isEmpty()
-                && settings.raw(TlsKeys.ENABLED.name()).isEmpty()) {
+        if (settings.omits(TlsKeys.ENABLED)) {
             settings.fault(TlsKeys.ENABLED, "", "it must be set: true, or false to run without TLS");
         }
         if (!settings.get(TlsKeys.ENABLED)) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.grapevine.chaincode.builder.ExternalBuilder;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.server.ServerSettings;
+import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.docker.DockerSettings;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.node.NodeOptions;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -121,6 +123,26 @@ class KeysByNameTest {
     @Test
     void refusesAListForASingleValue() {
         assertThatThrownBy(() -> embedded.with("peer.id", List.of("a"))).hasMessage("peer.id cannot be a list");
+    }
+
+    @Test
+    void refusesAPinInAnArray() {
+        assertThatThrownBy(() -> embedded.with("peer.BCCSP.PKCS11.Pin", "secret".toCharArray()))
+                .hasMessage("peer.BCCSP.PKCS11.Pin cannot be an array");
+    }
+
+    @Test
+    void doesNotSwitchTlsOffForAnEmptyText() {
+        assertThatThrownBy(() -> embedded.withTls(file(0, "tls")).with("peer.tls.enabled", ""))
+                .hasMessageContainingAll("peer.tls.enabled", "it must be set");
+    }
+
+    @Test
+    void keepsTheKeyDirectoryWhenAnotherKeyOfTheProviderChanges() {
+        KeySource keys = new KeySource.KeyFiles(Optional.of(file(0, "msp/keystore")));
+        PeerOptions options = PeerOptions.embedded(file(0, "msp"), org.mspId(), "peer0:7051", file(0, "data"), keys);
+
+        assertThat(options.with("peer.BCCSP.Default", "SW").keySource()).isEqualTo(keys);
     }
 
     @Test
