@@ -31,10 +31,10 @@ spec:
           ports:
             - {name: peer, containerPort: 7051}
             - {name: operations, containerPort: 9443}
-          # The endpoint opens after the ledgers. Never use /healthz for liveness: a restart renews no certificate.
+          # The endpoint opens after the ledgers. Never use /readyz for liveness: a restart renews no certificate.
           startupProbe: {httpGet: {path: /livez, port: operations}, periodSeconds: 5, failureThreshold: 120}
           livenessProbe: {httpGet: {path: /livez, port: operations}, periodSeconds: 10, timeoutSeconds: 8, failureThreshold: 6}
-          readinessProbe: {httpGet: {path: /healthz, port: operations}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 3}
+          readinessProbe: {httpGet: {path: /readyz, port: operations}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 3}
           resources: # Java takes a quarter of the limit for its heap
             requests: {cpu: 500m, memory: 1Gi}
             limits: {memory: 2Gi}

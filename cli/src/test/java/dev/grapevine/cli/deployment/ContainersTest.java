@@ -180,6 +180,6 @@ class ContainersTest {
         assertThat(CONTAINER.findValues("httpGet"))
                 .map(probe -> ports.get(probe.get("port").asText())
                         + probe.get("path").asText())
-                .containsExactly("9443/livez", "9443/livez", "9443/healthz");
+                .containsExactly("9443/livez", "9443/livez", "9443/readyz");
     }
 }

@@ -15,7 +15,7 @@ public final class DockerKeys {
             .trait(Key.Trait.CLEARABLE)
             .different("The Docker engine: `unix:///PATH`, or `HOST:PORT` after `tcp://`, `http://` or `https://`. "
                     + "An empty value or an empty variable switches Docker off. The engine is first called when a "
-                    + "package needs it, and is not part of `/healthz`.");
+                    + "package needs it, and is not part of any health check.");
 
     public static final Key<Boolean> TLS_ENABLED =
             SECTION.flag("vm.docker.tls.enabled", false).same("Use TLS for a `tcp://` or `http://` endpoint.");

@@ -34,7 +34,7 @@ record CoreYamlText(
                 orgLeader: %s # whether this peer fetches blocks from the ordering service itself
                 state: {enabled: true} # fetch missing blocks from other peers
             %soperations:
-              listenAddress: %s # the status page, /healthz and /metrics
+              listenAddress: %s # the status page, /readyz and /metrics
             metrics:
               provider: prometheus
             """;
