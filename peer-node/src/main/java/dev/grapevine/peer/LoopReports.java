@@ -48,18 +48,17 @@ record LoopReports(PeerNode node, LoopCalls calls, MspId own) implements Channel
     public CompletableFuture<Optional<MissingPrivateData>> missingPrivateData(
             ChannelId channel, boolean reconcile, int limit) {
         return calls.ask(() -> node.privateData(channel).map(exchange -> {
-                    CompletableFuture<MissingPrivateData> listed = new CompletableFuture<>();
                     if (reconcile) {
                         exchange.reconcile();
                     }
-                    exchange.list(limit, (missing, failure) -> {
+                    // A stop discards the pending reads of the ledgers, so it must fail this future.
+                    return calls.<MissingPrivateData>begin(listed -> exchange.list(limit, (missing, failure) -> {
                         if (missing == null) {
                             listed.completeExceptionally(failure);
                         } else {
                             listed.complete(missing);
                         }
-                    });
-                    return listed;
+                    }));
                 }))
                 .thenCompose(listed -> listed.map(missing -> missing.thenApply(Optional::of))
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));

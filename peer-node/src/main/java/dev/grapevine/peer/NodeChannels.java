@@ -270,9 +270,9 @@ final class NodeChannels implements ChannelAdministration {
     /** Closes a channel for a repair on the calling thread, and then opens it again unless it is paused. */
     <T> T whileClosed(ChannelId channel, Repair<T> repair) throws IOException {
         boolean paused = ledgers.marks().has(channel, Mark.PAUSED);
+        reserveForRepair(channel);
         try {
             synchronized (this) {
-                inRepair.add(channel);
                 Optional<ServedChannel> served = open.find(channel);
                 if (!paused) {
                     open.suspend(channel, "its ledger is being repaired");
@@ -288,6 +288,13 @@ final class NodeChannels implements ChannelAdministration {
                 }
             }
         }
+    }
+
+    private synchronized void reserveForRepair(ChannelId channel) throws IOException {
+        if (!ledgers.joined().contains(channel)) {
+            throw new IOException("this peer has left channel " + channel + " since the repair began");
+        }
+        inRepair.add(channel);
     }
 
     /** The reasons why channels do not run as they should. Takes some signature checks. */

@@ -5,10 +5,14 @@ import static dev.grapevine.peer.TestNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.BackupResult;
 import dev.grapevine.proto.admin.PruneRequest;
 import dev.grapevine.proto.admin.RepairRequest;
+import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.RepairedLedger;
 import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.admin.VerifyRequest;
@@ -20,13 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application administers its peer, which has four blocks, through the public API alone. */
+/** An application administers its peer, which has four blocks, through the public API. */
 @Tag("system")
 class PeerAdminTest {
     private final Path directory;
@@ -88,6 +93,64 @@ class PeerAdminTest {
         Path restored = directory.resolve("restored");
         StoppedPeer.restore(Path.of(backup.getDirectory()), backup.getNumber(), restored, Progress.NONE);
         assertThat(startOn(restored).block(CHANNEL, 1).join()).contains(first);
+    }
+
+    @Test
+    void aSnapshotIsRefusedDuringARebuild() throws Exception {
+        try (AutoCloseable stalled = occupy(network.resources().workers())) {
+            admin.rebuild(CHANNEL, 0).join();
+
+            assertThat(admin.snapshot(CHANNEL))
+                    .failsWithin(Duration.ofSeconds(30))
+                    .withThrowableThat()
+                    .withCauseInstanceOf(NoStateException.class)
+                    .withMessageContaining("is being rebuilt");
+        }
+    }
+
+    @Test
+    void aRepairDoesNotReopenAChannelThatIsLeftMeanwhile() {
+        ChannelId second = new ChannelId("second");
+        peer.join(network.genesis(second, List.of(network.org1.asPeers())))
+                .join()
+                .value();
+
+        RepairResult result = admin.repair(
+                        RepairRequest.getDefaultInstance(),
+                        status -> admin.leave(second).join())
+                .join();
+
+        assertThat(peer.channels()).containsExactly(CHANNEL);
+        assertThat(result.getLedgers(1).getFailure()).contains("has left channel second");
+    }
+
+    @Test
+    void aStopFailsAListingThatWaitsForTheDisk() throws Exception {
+        RocksLedger ledger =
+                peer.parts().channels().open().require(CHANNEL.name()).ledger();
+        Executor readers = task -> ledger.privateData()
+                .orElseThrow()
+                .read(
+                        () -> {
+                            task.run();
+                            return true;
+                        },
+                        (result, failure) -> {});
+        try (AutoCloseable stalled = occupy(readers)) {
+            CompletableFuture<?> listing = admin.missingPrivateData(CHANNEL, 10);
+            peer.close();
+
+            assertThat(listing).isCompletedExceptionally();
+        }
+    }
+
+    /** Blocks all threads of a pool until the result is closed. */
+    private static AutoCloseable occupy(Executor pool) {
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        for (int task = 0; task < 32; task++) {
+            pool.execute(released::join);
+        }
+        return () -> released.complete(true);
     }
 
     @Test

@@ -150,10 +150,12 @@ public final class SnapshotRequests {
     /**
      * Takes a snapshot at the last committed block. The future has its directory, and completes while commits wait.
      *
+     * @param requireState throws unless all blocks are in the state; a rebuild would otherwise yield an old snapshot
      * @throws IllegalStateException if {@link #submit} refuses it
      */
-    public CompletableFuture<Path> takeNow() {
+    public CompletableFuture<Path> takeNow(Runnable requireState) {
         return state.betweenCommits(() -> {
+            requireState.run();
             Verdict<Long> block = submit(0);
             if (!block.isAccepted()) {
                 throw new IllegalStateException(block.rejection().detail());

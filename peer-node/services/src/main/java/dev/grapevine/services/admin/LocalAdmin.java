@@ -55,8 +55,7 @@ public record LocalAdmin(
     @Override
     public CompletableFuture<Path> snapshot(ChannelId channel) {
         return open(channel)
-                .thenApply(LocalAdmin::snapshots)
-                .thenComposeAsync(SnapshotRequests::takeNow, services)
+                .thenComposeAsync(served -> served.ledger().snapshots().takeNow(served::state), services)
                 .whenCompleteAsync((directory, failure) -> {}, services);
     }
 

@@ -38,8 +38,9 @@ import java.util.function.Function;
  * </ul>
  *
  * <p>Backup, pruning, verification and repair are <em>long operations</em>. A peer runs one at a time and refuses a
- * second one. Cancelling the future, or stopping the peer, ends the operation at its next safe point. Its {@link
- * Progress} is called on the operation's thread, with at most two reports a second.
+ * second one. Cancelling the future, or stopping the peer, ends the operation at its next safe point, and a new
+ * operation is refused until then. Its {@link Progress} is called on the operation's thread, with at most two reports a
+ * second.
  */
 @PublicApi
 public sealed interface PeerAdmin permits LocalAdmin {
@@ -92,7 +93,10 @@ public sealed interface PeerAdmin permits LocalAdmin {
      */
     CompletableFuture<Void> rebuild(ChannelId channel, long from);
 
-    /** Takes a snapshot in Fabric's format at the last committed block, and returns its directory once it is written. */
+    /**
+     * Takes a snapshot in Fabric's format at the last committed block, and returns its directory once it is written.
+     * This is refused during a rebuild.
+     */
     CompletableFuture<Path> snapshot(ChannelId channel);
 
     /**
