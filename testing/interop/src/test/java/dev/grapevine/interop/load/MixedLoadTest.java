@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
@@ -43,10 +42,7 @@ class MixedLoadTest {
 
     @Test
     void everyPeerComesToTheSameCodesAndCommitHashes() {
-        Map<String, String> environment = Map.of(
-                "CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD", "0s",
-                "CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED", "false");
-        try (FabricNetwork network = FabricNetwork.start("mixed-load", environment);
+        try (FabricNetwork network = FabricNetwork.start("mixed-load", RandomTransactions.NETWORK);
                 Connection connection =
                         network.ordering().connect(network.ordering().entrance());
                 OrdererClient orderer = new OrdererClient(connection)) {

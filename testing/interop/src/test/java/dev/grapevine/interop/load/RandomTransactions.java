@@ -13,6 +13,7 @@ import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.proto.ChannelId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.ledger.rwset.TxReadWriteSet;
@@ -22,6 +23,12 @@ import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
 
 /** Transactions of every kind that an ordering service lets through, most of them in good order. */
 final class RandomTransactions {
+    /** No peer has the private data of these transactions, and BFT orderers would refuse the duplicates among them. */
+    static final Map<String, String> NETWORK = Map.of(
+            "CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD", "0s",
+            "CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED", "false",
+            "LAB_ORDERING", "raft");
+
     private static final ChannelId CHANNEL = new ChannelId(FabricNetwork.CHANNEL);
     static final List<String> CHAINCODES = List.of("assets", "market");
     private static final int NONCE_BYTES = 24;

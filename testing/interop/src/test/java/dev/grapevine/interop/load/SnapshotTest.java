@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -37,10 +36,7 @@ class SnapshotTest {
 
     @Test
     void peersOfEitherKindJoinWithEachOthersSnapshots() throws IOException {
-        Map<String, String> environment = Map.of(
-                "CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD", "0s",
-                "CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED", "false");
-        try (FabricNetwork started = FabricNetwork.start("snapshots", environment);
+        try (FabricNetwork started = FabricNetwork.start("snapshots", RandomTransactions.NETWORK);
                 Connection connection =
                         started.ordering().connect(started.ordering().entrance());
                 OrdererClient client = new OrdererClient(connection)) {
