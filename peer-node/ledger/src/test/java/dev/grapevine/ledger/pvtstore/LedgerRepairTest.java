@@ -25,6 +25,7 @@ import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.Replacement;
+import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -63,6 +64,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDBException;
 
 /**
  * Damages each kind of file of a ledger. Each seed takes one way of damage for each kind, and three seeds in a row take all of them:
@@ -364,11 +367,25 @@ class LedgerRepairTest {
     void anAuditFindsWhatAnOpenLedgerHasLostAndBackupsAreRefusedAfterARestart(String kind) throws IOException {
         ledger.open(open -> {
             assertThat(answers(open)).isEqualTo(rightAnswers);
+            open.audit().state().chain().run(LedgerRepairTest::stopCompactingTheHistory);
             Files.write(file(kind, 0), new byte[10]);
             return assertThat(open.audit().run(new Pace(0, Progress.NONE))).hasSize(1);
         });
 
         assertThatThrownBy(ledger::backUp).hasMessageContaining("is damaged");
+    }
+
+    /** A compaction that has already read a table would replace it, and the damage with it. */
+    private static void stopCompactingTheHistory(RocksTables tables) throws RocksDBException {
+        tables.db()
+                .setOptions(
+                        tables.of(Table.HISTORY),
+                        MutableColumnFamilyOptions.builder()
+                                .setDisableAutoCompactions(true)
+                                .build());
+        // The pause returns when the running compactions have ended.
+        tables.db().pauseBackgroundWork();
+        tables.db().continueBackgroundWork();
     }
 
     @Test
