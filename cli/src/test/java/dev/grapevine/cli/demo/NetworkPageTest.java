@@ -48,7 +48,7 @@ class NetworkPageTest {
                 network.define();
                 network.order(1, 100);
                 until(() -> browser.text("#blocks").contains("1 valid"));
-                until(() -> browser.text("#flow").matches("(?s).*(came from peer|handed blocks on to peer).*"));
+                until(() -> browser.text("#flow").matches("(?s).*(came from peer|forwarded blocks to peer).*"));
             }
         }
     }
