@@ -84,6 +84,7 @@ class PackagedCommandTest {
                         "dev.grapevine.channel",
                         "dev.grapevine.election",
                         "dev.grapevine.state",
+                        "dev.grapevine.transactions",
                         "dev.grapevine.ledger",
                         "dev.grapevine.node",
                         "dev.grapevine.privdata",
