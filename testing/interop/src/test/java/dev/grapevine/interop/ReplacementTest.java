@@ -42,6 +42,7 @@ class ReplacementTest {
             chaincode.define(FIRST, SampleChaincode.BOTH);
             chaincode.define(SECOND, SampleChaincode.BOTH);
             chaincode.defineWithPrivateData(PRIVATE, 2, network.peer0().address());
+            FabricNetwork.awaitMembers(SOON, 2, network.goPeers());
             keep(chaincode, "old", network);
             List<LabPeer> nodes = new ArrayList<>();
 
