@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** How long blocks take from the orderer's ledger to a Go peer's, by what both say in their logs. */
 public final class BlockDelays {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
-    private static final Pattern WRITTEN = Pattern.compile("^(\\S+ \\S+) .*(?:Writing|Committed) block \\[(\\d+)]");
+    private static final Pattern WRITTEN = Pattern.compile("^(\\S+ \\S+) .*(?:[Ww]riting|Committed) block \\[?(\\d+)");
 
     private BlockDelays() {}
 
