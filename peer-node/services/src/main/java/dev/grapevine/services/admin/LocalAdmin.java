@@ -49,14 +49,20 @@ public record LocalAdmin(
 
     @Override
     public CompletableFuture<Void> rebuild(ChannelId channel, long from) {
-        return open(channel).thenAcceptAsync(served -> served.ledger().rebuild(from), services);
+        return onServices(channel, served -> {
+            served.ledger().rebuild(from);
+            return CompletableFuture.completedFuture(null);
+        });
     }
 
     @Override
     public CompletableFuture<Path> snapshot(ChannelId channel) {
-        return open(channel)
-                .thenComposeAsync(served -> served.ledger().snapshots().takeNow(served::state), services)
-                .whenCompleteAsync((directory, failure) -> {}, services);
+        return onServices(
+                channel,
+                served -> served.ledger()
+                        .snapshots()
+                        .takeNow(served::state)
+                        .whenCompleteAsync((directory, failure) -> {}, services));
     }
 
     @Override
@@ -75,7 +81,7 @@ public record LocalAdmin(
     }
 
     private <T> CompletableFuture<T> withSnapshots(ChannelId channel, Function<SnapshotRequests, T> action) {
-        return open(channel).thenApply(LocalAdmin::snapshots).thenApplyAsync(action, services);
+        return onServices(channel, served -> CompletableFuture.completedFuture(action.apply(snapshots(served))));
     }
 
     private static SnapshotRequests snapshots(ServedChannel channel) {
@@ -157,6 +163,11 @@ public record LocalAdmin(
                 .setBytesPerSecond(progress.bytesPerSecond());
         progress.timeLeft().ifPresent(left -> catchUp.setSecondsLeft(left.toMillis() / 1e3));
         return catchUp.build();
+    }
+
+    /** Looks the channel up again on the service thread, because its ledger may be closed while the call waits. */
+    private <T> CompletableFuture<T> onServices(ChannelId channel, Function<ServedChannel, CompletableFuture<T>> call) {
+        return open(channel).thenComposeAsync(earlier -> open(channel).thenCompose(call), services);
     }
 
     private CompletableFuture<ServedChannel> open(ChannelId channel) {

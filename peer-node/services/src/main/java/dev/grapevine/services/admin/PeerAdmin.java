@@ -34,6 +34,7 @@ import java.util.function.Function;
  *   <li>{@link IllegalArgumentException} if the request is wrong, for example because the channel is not joined;
  *   <li>{@link IllegalStateException} if the operation is impossible at present;
  *   <li>{@link java.io.IOException}, {@link java.io.UncheckedIOException} or {@code LedgerException} if the disk fails;
+ *   <li>{@link java.util.concurrent.TimeoutException} if the event loop is overloaded and does not respond;
  *   <li>{@link java.util.concurrent.CancellationException} if the peer is stopping or has stopped.
  * </ul>
  *
