@@ -132,7 +132,11 @@ public record GatewayClient(Connection connection, String channel) {
         CommitStatusResponse status = order(transaction);
         if (status.getResult() != TxValidationCode.VALID) {
             throw new CommandFailure("transaction " + transaction.id() + " is in block "
-                    + Long.toUnsignedString(status.getBlockNumber()) + " and has no effect: " + status.getResult());
+                    + Long.toUnsignedString(status.getBlockNumber()) + " and has no effect: " + status.getResult()
+                    + new ExplanationClient(connection, channel)
+                            .reasonIfOffered(transaction.id())
+                            .map(". "::concat)
+                            .orElse(""));
         }
         return status.getBlockNumber();
     }

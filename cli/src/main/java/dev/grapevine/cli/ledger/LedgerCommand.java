@@ -19,11 +19,13 @@ import picocli.CommandLine.Parameters;
 /** The commands that work on ledgers. Values are shown as text if they are printable, else in hexadecimal. */
 @Command(
         name = "ledger",
-        description = "Read, compare, validate, back up, prune and repair ledgers.",
+        description = "Read, explain, compare, validate, back up, prune and repair ledgers.",
         mixinStandardHelpOptions = true,
         subcommands = {
             BackupCommand.class,
             CompareCommand.class,
+            ConflictsCommand.class,
+            ExplainCommand.class,
             HandBackCommand.class,
             MissingCommand.class,
             PruneCommand.class,

@@ -80,6 +80,9 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print a line of JSON for each block: number, codes, commit_hash.")
     private boolean json;
 
+    @Option(names = "--explain", description = "Say why each invalid transaction is invalid.")
+    private boolean explain;
+
     private final Map<TxValidationCode, Integer> counts = new EnumMap<>(TxValidationCode.class);
     private long differences;
 
@@ -155,7 +158,17 @@ final class ReplayCommand implements Callable<Integer> {
         block.codes()
                 .forEach(code -> counts.merge(TxValidationCode.forNumber(Byte.toUnsignedInt(code)), 1, Integer::sum));
         if (json) {
-            spec.commandLine().getOut().println(Json.line(line.get()));
+            ObjectNode content = line.get();
+            if (explain) {
+                ObjectNode reasons = content.putObject("reasons");
+                block.reasons().forEach((index, reason) -> reasons.put(index.toString(), reason.text()));
+            }
+            spec.commandLine().getOut().println(Json.line(content));
+        } else if (explain) {
+            block.reasons()
+                    .forEach((index, reason) -> spec.commandLine()
+                            .getOut()
+                            .println(block.number() + ":" + index + " " + reason.code() + " " + reason.text()));
         }
     }
 

@@ -131,6 +131,11 @@ public final class Identity {
         return certificate;
     }
 
+    /** The common name of the certificate's subject, which may be empty. */
+    public String commonName() {
+        return certificate.subjectName().commonName();
+    }
+
     /** The last moment the certificate is good for; nothing here compares it with a clock. */
     public Instant notAfter() {
         return certificate.notAfter();

@@ -1,16 +1,23 @@
 package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.conflict.Conflict;
+import dev.grapevine.ledger.conflict.ConflictReasons;
 import dev.grapevine.ledger.conflict.ReadCheck;
 import dev.grapevine.ledger.definition.CollectionHistory;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.endorsement.EndorsementCheck;
+import dev.grapevine.ledger.endorsement.EndorsementPolicies;
+import dev.grapevine.ledger.endorsement.PolicyReasons;
+import dev.grapevine.ledger.endorsement.UnmetPolicy;
 import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StateStore;
@@ -22,34 +29,49 @@ import dev.grapevine.ledger.update.CouchDbRules;
 import dev.grapevine.ledger.update.UpdateBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The pass over the transactions of one block, in their order. */
 final class BlockPass {
+    private static final Logger LOG = LoggerFactory.getLogger(BlockPass.class);
+
     private final long number;
     private final StateStore store;
     private final StateDatabase database;
+    private final Definitions definitions;
+    private final EndorsementPolicies policies;
     private final EndorsementCheck endorsements;
     private final UpdateBuilder updates;
     private final ReadCheck reads;
     private final ByteString.Output codes = ByteString.newOutput();
     private final List<ByteString> ids = new ArrayList<>();
-    private final Set<ByteString> endorsed = new HashSet<>();
+    private final Map<ByteString, Height> endorsed = new HashMap<>();
+    private final SortedMap<Integer, Reason> reasons = new TreeMap<>();
     private final List<HistoryEntry> history = new ArrayList<>();
     private final PrivateSets privateSets = new PrivateSets();
     private final Map<Kind, Integer> kinds = new HashMap<>();
 
-    BlockPass(long number, StateStore store, StateDatabase database, EndorsementCheck endorsements) {
+    BlockPass(
+            long number,
+            StateStore store,
+            StateDatabase database,
+            Definitions definitions,
+            EndorsementPolicies policies) {
         this.number = number;
         this.store = store;
         this.database = database;
-        this.endorsements = endorsements;
+        this.definitions = definitions;
+        this.policies = policies;
+        this.endorsements = new EndorsementCheck(store, definitions, policies);
         this.updates = new UpdateBuilder(store);
         this.reads = new ReadCheck(store, updates.updates());
     }
@@ -76,20 +98,27 @@ final class BlockPass {
      * @return the rules that follow, which are others after a valid configuration
      */
     ChannelRules decide(ExaminedTransaction transaction, ChannelRules rules) {
-        TxValidationCode code = transaction.fault();
-        if (code == TxValidationCode.NOT_VALIDATED) {
+        Reason reason = transaction.fault();
+        if (reason != null && reason.code() == TxValidationCode.NOT_VALIDATED) {
             throw new UndecidableException("the creator of transaction " + ids.size()
                     + " has an Idemix identity, and this peer verifies only X.509 identities");
         }
         if (transaction.configuration() == null) {
             rules.requireJudgeable();
             if (transaction.invocation() != null) {
-                code = judge(transaction, transaction.invocation());
+                reason = judge(transaction, transaction.invocation(), rules);
             }
         }
         ByteString configuration = transaction.configuration();
         ChannelRules next = configuration == null ? rules : rules.next(configuration, number);
-        accept(transaction.id(), code, configuration, transaction.invocation());
+        if (reason != null) {
+            reasons.put(ids.size(), reason);
+        }
+        accept(
+                transaction.id(),
+                reason == null ? TxValidationCode.VALID : reason.code(),
+                configuration,
+                transaction.invocation());
         return next;
     }
 
@@ -98,7 +127,16 @@ final class BlockPass {
         boolean valid = code == TxValidationCode.VALID;
         ParsedTransaction transaction = valid ? TransactionParser.parseValid(entry) : TransactionParser.parse(entry);
         ByteString configuration = transaction.configuration();
-        accept(transaction.id(), code, configuration, transaction.invocation());
+        Invocation invocation = transaction.invocation();
+        // A conflict can be explained without a signature check.
+        if (invocation != null
+                && (code == TxValidationCode.MVCC_READ_CONFLICT || code == TxValidationCode.PHANTOM_READ_CONFLICT)) {
+            Reason reason = conflict(invocation);
+            if (reason != null && reason.code() == code) {
+                reasons.put(ids.size(), reason);
+            }
+        }
+        accept(transaction.id(), code, configuration, invocation);
         return valid && configuration != null ? rules.accept(configuration, number) : rules;
     }
 
@@ -116,23 +154,52 @@ final class BlockPass {
         note(id, code, invocation);
     }
 
-    private TxValidationCode judge(ExaminedTransaction transaction, Invocation invocation) {
+    /** Returns the reason why a transaction is invalid, or null if it is valid. */
+    private @Nullable Reason judge(ExaminedTransaction transaction, Invocation invocation, ChannelRules rules) {
         if (store.hasTransaction(transaction.id())) {
-            return TxValidationCode.DUPLICATE_TXID;
+            return new Reason(TxValidationCode.DUPLICATE_TXID, "An earlier block has a transaction with the same ID.");
         }
-        if (invocation.fault() != TxValidationCode.VALID) {
+        if (invocation.fault() != null) {
             return invocation.fault();
         }
-        TxValidationCode endorsement = endorsements.judge(invocation, transaction.endorsers());
-        if (endorsement != TxValidationCode.VALID) {
-            return endorsement;
+        Height position = new Height(number, ids.size());
+        UnmetPolicy unmet = endorsements.judge(invocation, transaction.endorsers(), position);
+        if (unmet != null) {
+            return explain(
+                    unmet.code(),
+                    () -> new PolicyReasons(policies, rules.signatures())
+                            .of(unmet, invocation.endorsements(), transaction.endorsers()));
         }
-        if (!endorsed.add(transaction.id())) {
-            return TxValidationCode.DUPLICATE_TXID;
+        Height first = endorsed.putIfAbsent(transaction.id(), position);
+        if (first != null) {
+            return new Reason(
+                    TxValidationCode.DUPLICATE_TXID, "Transaction " + first + " of the same block has the same ID.");
         }
-        return database == StateDatabase.COUCHDB && !CouchDbRules.allow(invocation.changes())
-                ? TxValidationCode.INVALID_WRITESET
-                : reads.judge(invocation.changes());
+        Reason refusal = database == StateDatabase.COUCHDB ? CouchDbRules.refusal(invocation.changes()) : null;
+        return refusal == null ? conflict(invocation) : refusal;
+    }
+
+    private @Nullable Reason conflict(Invocation invocation) {
+        Conflict conflict = reads.firstConflict(invocation.changes());
+        return conflict == null
+                ? null
+                : explain(conflict.code(), () -> new ConflictReasons(number, store, updates.updates()).of(conflict));
+    }
+
+    /** A bug in an explanation must neither change a validation code nor stop the channel. */
+    private Reason explain(TxValidationCode code, Supplier<Reason> explanation) {
+        try {
+            return explanation.get();
+        } catch (LedgerException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            LOG.error(
+                    "Cannot explain an invalid transaction; please report this bug: block={} index={}",
+                    number,
+                    ids.size(),
+                    e);
+            return new Reason(code, "The explanation has failed, and the peer's log has the cause.");
+        }
     }
 
     private void apply(Invocation invocation, Height version) {
@@ -145,7 +212,7 @@ final class BlockPass {
     }
 
     /** The result of the block, once all its transactions have been decided. */
-    ValidatedBlock outcome(Block block, Definitions definitions, ByteString previousHash, boolean trusted) {
+    ValidatedBlock outcome(Block block, ByteString previousHash, boolean trusted) {
         ByteString filter = codes.toByteString();
         // A snapshot of a ledger from before Fabric v1.4.2 has no commit hash, and a chain of hashes can begin only at
         // block 1.
@@ -164,6 +231,7 @@ final class BlockPass {
                 CollectionHistory.changes(store, updates.updates()),
                 privateSets.list(definitions),
                 kinds,
+                reasons,
                 trusted);
     }
 }

@@ -2,7 +2,6 @@ package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.Definitions;
-import dev.grapevine.ledger.endorsement.EndorsementCheck;
 import dev.grapevine.ledger.endorsement.EndorsementPolicies;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StateStore;
@@ -78,7 +77,7 @@ public final class BlockValidator {
                 next = pass.decide(transaction, next);
             }
         }
-        return new Decision(pass.outcome(block.block(), definitions, commitHash(), false), next);
+        return new Decision(pass.outcome(block.block(), commitHash(), false), next);
     }
 
     /**
@@ -110,7 +109,7 @@ public final class BlockValidator {
                 next = pass.accept(block.getData().getData(index), code, next);
             }
         }
-        return new Decision(pass.outcome(block, definitions, commitHash(), trusted), next);
+        return new Decision(pass.outcome(block, commitHash(), trusted), next);
     }
 
     /** The commit hash of the last committed block. */
@@ -123,7 +122,7 @@ public final class BlockValidator {
             throw new IllegalArgumentException(
                     "the next block to validate is " + store.savepoint().height() + ", not " + number);
         }
-        return new BlockPass(number, store, database, new EndorsementCheck(store, definitions, policies));
+        return new BlockPass(number, store, database, definitions, policies);
     }
 
     /** Writes everything that follows from a decision about the next block. */

@@ -11,9 +11,12 @@ import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.ledger.reason.ClientText;
+import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -21,6 +24,7 @@ import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One configuration of a channel, as far as transactions are examined under it. The cache of checked identities ends with the configuration. Safe
@@ -34,12 +38,16 @@ public final class ChannelRules {
     private final ByteString channel;
     private final Signatures signatures;
 
-    private record Submitted(ParsedTransaction parsed, Supplier<TxValidationCode> fault) {}
+    private record Submitted(ParsedTransaction parsed, Supplier<Optional<Reason>> fault) {}
 
     public ChannelRules(ChannelConfig config) {
         this.config = config;
         this.channel = ByteString.copyFromUtf8(config.channel().name());
         this.signatures = new Signatures(config.msps());
+    }
+
+    Signatures signatures() {
+        return signatures;
     }
 
     public ChannelConfig config() {
@@ -130,35 +138,45 @@ public final class ChannelRules {
                 .toList();
         SignatureBatch endorsements = new SignatureBatch();
         List<Supplier<ExaminedTransaction>> endorsed = submitted.stream()
-                .map(one -> examined(one.parsed(), one.fault().get(), endorsements))
+                .map(one -> examined(one.parsed(), one.fault().get().orElse(null), endorsements))
                 .toList();
         return endorsed.stream().map(Supplier::get).toList();
     }
 
-    private Supplier<TxValidationCode> fault(ParsedTransaction parsed, SignatureBatch batch) {
+    private Supplier<Optional<Reason>> fault(ParsedTransaction parsed, SignatureBatch batch) {
         SignedData submission = parsed.submission();
         if (submission == null) {
-            return parsed::headerFault;
+            return fault(parsed.headerFault(), parsed.flaw());
         }
-        if (parsed.channel().equals(channel) && signatures.isByIdemixIdentity(submission)) {
-            return () -> TxValidationCode.NOT_VALIDATED;
+        if (!parsed.channel().equals(channel)) {
+            // Only a dishonest ordering service puts a transaction of another channel here. Go checks its creator
+            // against that one.
+            return fault(
+                    TxValidationCode.BAD_CREATOR_SIGNATURE,
+                    "The transaction is addressed to channel " + ClientText.name(parsed.channel()) + ", not to "
+                            + config.channel() + ".");
         }
-        // Only a dishonest ordering service puts a transaction of another channel here. Go checks its creator against
-        // that one.
-        BooleanSupplier byMember =
-                parsed.channel().equals(channel) ? signatures.isByMember(submission, batch) : () -> false;
-        return () -> byMember.getAsBoolean() ? parsed.envelopeFault() : TxValidationCode.BAD_CREATOR_SIGNATURE;
+        if (signatures.isByIdemixIdentity(submission)) {
+            return fault(TxValidationCode.NOT_VALIDATED, "The creator has an Idemix identity.");
+        }
+        BooleanSupplier byMember = signatures.isByMember(submission, batch);
+        Supplier<Optional<Reason>> ofEnvelope = fault(parsed.envelopeFault(), parsed.flaw());
+        return () -> byMember.getAsBoolean() ? ofEnvelope.get() : Optional.of(signatures.whyNotByMember(submission));
+    }
+
+    private static Supplier<Optional<Reason>> fault(TxValidationCode code, String text) {
+        return code == TxValidationCode.VALID ? Optional::empty : () -> Optional.of(new Reason(code, text));
     }
 
     private Supplier<ExaminedTransaction> examined(
-            ParsedTransaction parsed, TxValidationCode fault, SignatureBatch batch) {
-        if (fault != TxValidationCode.VALID) {
+            ParsedTransaction parsed, @Nullable Reason fault, SignatureBatch batch) {
+        if (fault != null) {
             return () -> new ExaminedTransaction(parsed.id(), fault, null, null, List.of());
         }
         Invocation invocation = parsed.invocation();
-        Supplier<List<Signer>> endorsers = invocation != null && invocation.fault() == TxValidationCode.VALID
+        Supplier<List<Signer>> endorsers = invocation != null && invocation.fault() == null
                 ? signatures.signers(invocation.endorsements(), batch)
                 : List::of;
-        return () -> new ExaminedTransaction(parsed.id(), fault, parsed.configuration(), invocation, endorsers.get());
+        return () -> new ExaminedTransaction(parsed.id(), null, parsed.configuration(), invocation, endorsers.get());
     }
 }

@@ -3,22 +3,22 @@ package dev.grapevine.ledger;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.endorsement.Signer;
 import dev.grapevine.ledger.form.Invocation;
+import dev.grapevine.ledger.reason.Reason;
 import java.util.List;
-import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The findings about a transaction that need no state.
  *
  * @param id under which it is indexed; possibly empty
- * @param fault what is wrong with form or creator, or VALID; NOT_VALIDATED if the creator has an Idemix identity
+ * @param fault what is wrong with form or creator, or null. Its code is NOT_VALIDATED if the creator has an Idemix identity
  * @param configuration the serialised common.ConfigEnvelope of a configuration without a fault
  * @param invocation of a chaincode, in a transaction of such without a fault
  * @param endorsers those whose endorsements are good, in their order
  */
 record ExaminedTransaction(
         ByteString id,
-        TxValidationCode fault,
+        @Nullable Reason fault,
         @Nullable ByteString configuration,
         @Nullable Invocation invocation,
         List<Signer> endorsers) {}

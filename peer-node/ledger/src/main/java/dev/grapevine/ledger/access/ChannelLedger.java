@@ -7,6 +7,10 @@ import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.explain.ContendedKeys;
+import dev.grapevine.ledger.explain.Contention;
+import dev.grapevine.ledger.explain.Explanation;
+import dev.grapevine.ledger.explain.Explanations;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
@@ -263,6 +267,31 @@ public final class ChannelLedger {
                         stored.envelope(),
                         new Height(stored.block(), stored.index()),
                         TxValidationCode.forNumber(stored.code()))));
+    }
+
+    /**
+     * Explains the validation code of the first transaction with this ID. The result is empty if there is none. The
+     * future fails with an {@link IllegalStateException} if the transaction's block is pruned, precedes the ledger's
+     * snapshot, or is not validated.
+     */
+    public CompletableFuture<Optional<Explanation>> explain(String id) {
+        return askForBlock(() -> new Explanations(ledger.chain()).of(id));
+    }
+
+    /** Explains the transaction at a position, such as one that repeats an ID or has none. */
+    public CompletableFuture<Optional<Explanation>> explain(Height place) {
+        return askForBlock(() -> new Explanations(ledger.chain()).at(place));
+    }
+
+    /**
+     * Lists the keys that have caused the most conflicts. The count covers the blocks of the newest 100,000 invalid
+     * transactions at most.
+     *
+     * @param fromBlock the first block to count
+     * @param limit the maximum number of keys of each chaincode, from 1 to 100
+     */
+    public CompletableFuture<Contention> conflicts(long fromBlock, int limit) {
+        return ask(() -> ContendedKeys.of(ledger.chain(), fromBlock, limit));
     }
 
     /**

@@ -102,6 +102,7 @@ public final class BlockStore extends ChannelDatabase {
         try {
             write((open, batch) -> {
                 batch.deleteRange(open.of(Table.BLOCKS), Keys.number(before.height()), Keys.number(after.height()));
+                ReasonRows.remove(open, batch, before.height(), after.height());
                 batch.put(open.of(Table.NOTES), ChainKeys.BASE, ChainKeys.base(after));
                 if (configuration.isPresent()) {
                     batch.put(
@@ -295,6 +296,13 @@ public final class BlockStore extends ChannelDatabase {
         } catch (InvalidProtocolBufferException e) {
             throw damaged("block " + number + " does not parse", e);
         }
+    }
+
+    /** The number of a block's transactions that have a validation code. The block is not read. */
+    int validatedTransactions(long block) {
+        return get(Table.VERDICTS, Keys.number(block))
+                .map(result -> ValidationResult.parse(result).codes().size())
+                .orElse(0);
     }
 
     /** A transaction's value of protos.TxValidationCode. The block is not read. */

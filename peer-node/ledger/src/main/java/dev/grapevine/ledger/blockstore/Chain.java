@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.MemoryShortException;
-import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
@@ -143,6 +143,22 @@ public final class Chain {
     /** A transaction's value of protos.TxValidationCode. No block is read. */
     public int code(TransactionPosition position) {
         return store.code(position);
+    }
+
+    /** The number of a block's transactions that have a validation code. No block is read. */
+    public int validatedTransactions(long block) {
+        return store.validatedTransactions(block);
+    }
+
+    /** The ID of the transaction at a position; empty if its block is not here. */
+    public Optional<ByteString> transactionId(TransactionPosition position) {
+        return (isHere(position.block()) ? store.rows().read(position.block()) : Optional.<byte[]>empty())
+                .map(row -> TransactionParser.id(
+                        store.transactions(position.block(), row).get(position.index())));
+    }
+
+    public ReasonRows reasons() {
+        return new ReasonRows(store);
     }
 
     /** The blocks in the state whose validation codes were taken from a replaced Go peer; empty if there are none. */

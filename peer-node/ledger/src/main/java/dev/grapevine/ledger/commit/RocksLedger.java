@@ -14,6 +14,7 @@ import dev.grapevine.ledger.blockstore.Tip;
 import dev.grapevine.ledger.blockstore.TrustedBlocks;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.explain.InvalidTransactionLog;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.index.ChannelIndexes;
@@ -55,6 +56,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final @Nullable ChannelPrivateData privateData;
     private final Pruner pruner;
     private final Committer committer;
+    private final InvalidTransactionLog invalid;
     private final Meters.Gauge heightGauge;
     private final Meters.Gauge validatedHeight;
     private final Meters.Gauge validationStopped;
@@ -83,6 +85,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.heightGauge = LEDGER_BLOCKCHAIN_HEIGHT.in(meters, channel.name());
         this.validatedHeight = LEDGER_VALIDATED_HEIGHT.in(meters, channel.name());
         this.validationStopped = LEDGER_VALIDATION_STOPPED.in(meters, channel.name());
+        this.invalid = new InvalidTransactionLog(channel, chain, readers, System::nanoTime);
         this.validation = new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
         this.privateData = validation.privateData(chain::height, loop, readers);
         this.snapshots = validation.snapshots(export, store.requestedSnapshots());
@@ -176,6 +179,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     }
 
     private void validated(List<ValidatedBlock> blocks) {
+        blocks.forEach(invalid::add);
         // A rebuild begins at block 0, and counts anew.
         if (blocks.stream().anyMatch(block -> block.trusted() || block.number() == 0)) {
             trusted = chain.trusted();

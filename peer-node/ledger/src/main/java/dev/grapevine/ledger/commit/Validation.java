@@ -11,6 +11,7 @@ import dev.grapevine.ledger.ValidationRun;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.blockstore.ReasonRows;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.export.SnapshotExport;
@@ -345,8 +346,10 @@ final class Validation {
                             + " channel={} block={}",
                     channel,
                     next);
-            chain.write(
-                    (open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM, Keys.number(next)));
+            chain.write((open, batch) -> {
+                batch.put(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM, Keys.number(next));
+                ReasonRows.remove(open, batch, next, Long.MAX_VALUE);
+            });
         }
         for (long number = next;
                 backlog.hasRoom() && number < chain.height() && !takenOver.isTrusted(number, validator.rules());

@@ -160,7 +160,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             case BLOCKS -> large;
             case STATE -> state;
             case IDS, PRIVATE_KEYS, PRIVATE_SETS, PRIVATE_MISSING, TRANSIENT -> keyed;
-            case HISTORY -> compressed;
+            case HISTORY, REASONS -> compressed;
             case PRIVATE_INDEXES -> unsplit;
             default -> small;
         };

@@ -38,7 +38,9 @@ public enum Table {
     /** The entries of the indexes of collections. This is the only table whose keys hold private data. */
     PRIVATE_INDEXES("private-indexes"),
     /** The validation codes and commit hashes of a replaced Go peer. They do not follow from the blocks. */
-    GO_RESULTS("go-results");
+    GO_RESULTS("go-results"),
+    /** The reasons why transactions are invalid, by their positions. */
+    REASONS("reasons");
 
     /** The places of transaction ids, in folders of format 1. */
     private static final byte[] OBSOLETE = "transactions".getBytes(StandardCharsets.UTF_8);

@@ -24,6 +24,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -65,6 +66,16 @@ final class KeyHistory implements Iterator<KeyModification> {
     KeyHistory from(Height newest) {
         rest = StateKeys.history(space, key, newest);
         return this;
+    }
+
+    /** Finds the position of a key's newest change, without reading the change. */
+    static Optional<Height> newest(RocksTables open, Space space, ByteString key) throws RocksDBException {
+        byte[] last = StateKeys.history(space, key, new Height(-1, -1));
+        try (RocksIterator rows = open.db().newIterator(open.of(Table.HISTORY))) {
+            rows.seekForPrev(last);
+            rows.status();
+            return isAt(rows, last) ? Optional.of(StateKeys.place(rows.key())) : Optional.empty();
+        }
     }
 
     /** Adds the rows of a block. If a transaction writes a key twice, the first write counts, as in Fabric, so it is put last. */

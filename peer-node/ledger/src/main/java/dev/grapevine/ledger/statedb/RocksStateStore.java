@@ -140,6 +140,11 @@ public final class RocksStateStore implements StateStore {
     }
 
     @Override
+    public @Nullable Height lastWrite(Space space, ByteString key) {
+        return chain.use(open -> KeyHistory.newest(open, space, key)).orElse(null);
+    }
+
+    @Override
     public boolean hasMetadata(ByteString namespace) {
         return withMetadata.contains(namespace);
     }

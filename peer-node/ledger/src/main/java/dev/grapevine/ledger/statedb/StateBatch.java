@@ -2,6 +2,7 @@ package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.blockstore.ReasonRows;
 import dev.grapevine.ledger.blockstore.TrustedBlocks;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.rocks.Keys;
@@ -53,6 +54,7 @@ final class StateBatch {
             batch.put(open.of(Table.EXPIRIES), StateKeys.expiry(begun), NOTHING);
         }
         KeyHistory.add(open, batch, block);
+        ReasonRows.add(open, batch, block);
         for (var change : block.collections()) {
             addCollections(CollectionsKey.of(change.chaincode(), number), change.definition());
         }
@@ -109,7 +111,8 @@ final class StateBatch {
     }
 
     /**
-     * Removes everything that follows from blocks but their verdicts, which are replaced one by one, and the places of transactions.
+     * Removes everything that follows from blocks but their verdicts, which are replaced one by one, the reasons for the codes that
+     * are taken over, and the places of transactions.
      *
      * @param metadataUsers the chaincodes that have keys with metadata
      * @param from number of the first block whose validation codes are not taken over
@@ -120,6 +123,7 @@ final class StateBatch {
         for (Table table : List.of(Table.STATE, Table.HISTORY, Table.EXPIRIES, Table.COLLECTIONS)) {
             batch.deleteRange(open.of(table), NOTHING, BEHIND_ALL);
         }
+        ReasonRows.remove(open, batch, from, Long.MAX_VALUE);
         for (ByteString user : metadataUsers) {
             batch.delete(open.of(Table.NOTES), StateNotes.metadataUser(user));
         }

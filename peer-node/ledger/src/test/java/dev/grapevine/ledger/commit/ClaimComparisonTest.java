@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToIntFunction;
 import org.hyperledger.fabric.protos.common.Block;
@@ -46,7 +47,9 @@ class ClaimComparisonTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                Map.of());
+                Map.of(),
+                new TreeMap<>(),
+                false);
     }
 
     @Test

@@ -50,7 +50,8 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
             "unknown function; the functions are GetState CHAINCODE KEY, GetStateByRange CHAINCODE"
                     + " START END, GetHistoryForKey CHAINCODE KEY [BLOCK:INDEX], GetPrivateData, GetPrivateDataEntry and"
                     + " GetPrivateDataHash CHAINCODE COLLECTION KEY, and GetPrivateDataByRange CHAINCODE"
-                    + " COLLECTION START END; with CouchDB also GetQueryResult CHAINCODE QUERY PAGESIZE"
+                    + " COLLECTION START END, ExplainTransaction TXID, and GetConflicts BLOCK LIMIT;"
+                    + " with CouchDB also GetQueryResult CHAINCODE QUERY PAGESIZE"
                     + " BOOKMARK and GetPrivateDataQueryResult CHAINCODE COLLECTION QUERY PAGESIZE BOOKMARK";
     /** Most keys or changes in an answer. */
     private static final int LIMIT = 1000;
@@ -106,6 +107,9 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
             case "GetHistoryForKey/2" ->
                 message(channel, moment -> history(moment.history(arguments.get(1), arguments.get(2))));
             case "GetHistoryForKey/3" -> olderHistory(channel, arguments);
+            case "ExplainTransaction/1" -> respond(ExplanationQueries.explain(channel.readable(), arguments.get(1)));
+            case "GetConflicts/2" ->
+                respond(ExplanationQueries.conflicts(channel.readable(), arguments.get(1), arguments.get(2)));
             default -> completedFuture(error(FUNCTIONS));
         };
     }

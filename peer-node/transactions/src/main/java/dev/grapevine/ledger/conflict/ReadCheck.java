@@ -5,11 +5,12 @@ import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.RangeQuery;
 import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
+import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.ledger.update.Updates;
 import java.util.Objects;
-import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares what transactions read with the state before their block and what the valid ones before them in the block have changed.
@@ -17,52 +18,63 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * @param updates of the valid transactions so far; grows as more are found valid
  */
 public record ReadCheck(WorldState state, Updates updates) {
-    /** The first conflict, chaincode by chaincode: MVCC_READ_CONFLICT, PHANTOM_READ_CONFLICT, or VALID if there is none. */
-    public TxValidationCode judge(ReadWriteSet transaction) {
+    /** Finds the first conflict, chaincode by chaincode. The result is null if there is none. */
+    public @Nullable Conflict firstConflict(ReadWriteSet transaction) {
         for (Namespace namespace : transaction.namespaces()) {
-            if (!isCurrent(namespace.publicKeys())) {
-                return TxValidationCode.MVCC_READ_CONFLICT;
+            Conflict conflict = conflict(namespace.publicKeys());
+            for (int index = 0; conflict == null && index < namespace.ranges().size(); index++) {
+                conflict = conflict(namespace.name(), namespace.ranges().get(index));
             }
-            for (RangeQuery query : namespace.ranges()) {
-                if (!isCurrent(namespace.name(), query)) {
-                    return TxValidationCode.PHANTOM_READ_CONFLICT;
-                }
+            for (int index = 0;
+                    conflict == null && index < namespace.collections().size();
+                    index++) {
+                conflict = conflict(namespace.collections().get(index));
             }
-            if (!namespace.collections().stream().allMatch(this::isCurrent)) {
-                return TxValidationCode.MVCC_READ_CONFLICT;
+            if (conflict != null) {
+                return conflict;
             }
         }
-        return TxValidationCode.VALID;
+        return null;
     }
 
     /** A key that the block has changed is stale even for a transaction that read this very version of it. */
-    private boolean isCurrent(KeyAccess access) {
+    private @Nullable Conflict conflict(KeyAccess access) {
         Space space = access.space();
         for (KeyAccess.Read read : access.reads()) {
             if (updates.get(space, read.key()) != null
                     || !Objects.equals(state.version(space, read.key()), read.version())) {
-                return false;
+                return new Conflict(space, read, null);
             }
         }
-        return true;
+        return null;
     }
 
-    private boolean isCurrent(ByteString namespace, RangeQuery query) {
+    private @Nullable Conflict conflict(ByteString namespace, RangeQuery query) {
         try (RangeResults now = new RangeResults(state, updates, namespace, query)) {
-            return query.summary() == null
-                    ? isSame(query, now)
-                    : MerkleSummary.of(query.summary().maxDegree(), now)
-                            .filter(query.summary()::equals)
-                            .isPresent();
+            if (query.summary() == null) {
+                KeyAccess.Read different = firstDifference(query, now);
+                return different == null ? null : new Conflict(Space.ofPublic(namespace), different, query);
+            }
+            boolean isSame = MerkleSummary.of(query.summary().maxDegree(), now)
+                    .filter(query.summary()::equals)
+                    .isPresent();
+            return isSame ? null : new Conflict(Space.ofPublic(namespace), null, query);
         }
     }
 
-    private static boolean isSame(RangeQuery query, RangeResults now) {
+    private static KeyAccess.@Nullable Read firstDifference(RangeQuery query, RangeResults now) {
         for (KeyAccess.Read read : query.reads()) {
-            if (!now.next() || !read.equals(now.current())) {
-                return false;
+            if (!now.next()) {
+                return read;
+            }
+            if (!read.equals(now.current())) {
+                return KeyOrder.BYTES.compare(now.current().key(), read.key()) < 0 ? unseen(now) : read;
             }
         }
-        return !now.next();
+        return now.next() ? unseen(now) : null;
+    }
+
+    private static KeyAccess.Read unseen(RangeResults now) {
+        return new KeyAccess.Read(now.current().key(), null);
     }
 }

@@ -7,12 +7,16 @@ import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.SpaceKey;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -20,7 +24,7 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataEntry;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWrite;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
 import org.hyperledger.fabric.protos.peer.MetaDataKeys;
-import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges the endorsements of one block's transactions against the state before the block. They must come in the order of the block: a
@@ -33,7 +37,7 @@ public final class EndorsementCheck {
     private final WorldState state;
     private final Definitions definitions;
     private final EndorsementPolicies policies;
-    private final Set<SpaceKey> withChangedPolicy = new HashSet<>();
+    private final Map<SpaceKey, Height> withChangedPolicy = new HashMap<>();
 
     public EndorsementCheck(WorldState state, Definitions definitions, EndorsementPolicies policies) {
         this.state = state;
@@ -45,44 +49,47 @@ public final class EndorsementCheck {
      * Judges the next transaction: every chaincode that it writes to has a say, and the invoked one in any case.
      *
      * @param endorsers those whose endorsements are good, in their order
+     * @return null if the endorsements suffice
      */
-    public TxValidationCode judge(Invocation invocation, List<Signer> endorsers) {
+    public @Nullable UnmetPolicy judge(Invocation invocation, List<Signer> endorsers, Height position) {
         Optional<Namespace> invoked = invocation.changes().namespaces().stream()
                 .filter(namespace -> namespace.name().equals(invocation.chaincode()))
                 .findFirst();
         Predicate<ByteString> endorsed = policies.satisfiedBy(endorsers);
-        TxValidationCode code = judge(invocation.chaincode(), invoked, endorsed);
+        UnmetPolicy unmet = judge(invocation.chaincode(), invoked, endorsed, position);
         for (Namespace namespace : invocation.changes().namespaces()) {
-            if (code != TxValidationCode.VALID) {
+            if (unmet != null) {
                 break;
             }
             if (namespace.isWritten() && !namespace.name().equals(invocation.chaincode())) {
-                code = judge(namespace.name(), Optional.of(namespace), endorsed);
+                unmet = judge(namespace.name(), Optional.of(namespace), endorsed, position);
             }
         }
-        return code;
+        return unmet;
     }
 
-    private TxValidationCode judge(ByteString chaincode, Optional<Namespace> changes, Predicate<ByteString> endorsed) {
+    private @Nullable UnmetPolicy judge(
+            ByteString chaincode, Optional<Namespace> changes, Predicate<ByteString> endorsed, Height position) {
         Optional<ByteString> policy = definitions.policy(chaincode);
         if (policy.isEmpty()) {
-            return TxValidationCode.INVALID_CHAINCODE;
+            return new UnmetPolicy.NoChaincode(chaincode);
         }
-        if (!new Evaluation(policy.get(), endorsed).isSatisfied(changes)) {
-            return TxValidationCode.ENDORSEMENT_POLICY_FAILURE;
+        Evaluation evaluation = new Evaluation(Space.ofPublic(chaincode), policy.get(), endorsed);
+        if (!evaluation.isSatisfied(changes)) {
+            return Objects.requireNonNull(evaluation.unmet);
         }
-        changes.ifPresent(this::noteChangedPolicies);
-        return TxValidationCode.VALID;
+        changes.ifPresent(endorsedChanges -> noteChangedPolicies(endorsedChanges, position));
+        return null;
     }
 
-    private void noteChangedPolicies(Namespace changes) {
-        noteChangedPolicies(changes.publicKeys());
-        changes.collections().forEach(this::noteChangedPolicies);
+    private void noteChangedPolicies(Namespace changes, Height position) {
+        noteChangedPolicies(changes.publicKeys(), position);
+        changes.collections().forEach(collection -> noteChangedPolicies(collection, position));
     }
 
-    private void noteChangedPolicies(KeyAccess access) {
+    private void noteChangedPolicies(KeyAccess access, Height position) {
         for (KeyAccess.MetadataWrite write : access.metadataWrites()) {
-            withChangedPolicy.add(new SpaceKey(access.space(), write.key()));
+            withChangedPolicy.put(new SpaceKey(access.space(), write.key()), position);
         }
     }
 
@@ -108,14 +115,17 @@ public final class EndorsementCheck {
 
     /** The evaluation of one transaction's changes to one chaincode. */
     private final class Evaluation {
+        private final Space chaincode;
         private final ByteString chaincodePolicy;
         private final Predicate<ByteString> endorsed;
         /** Spaces whose policy has been satisfied; the public one stands for the chaincode's policy. */
         private final Set<ByteString> satisfied = new HashSet<>();
 
         private boolean anySatisfied;
+        private @Nullable UnmetPolicy unmet;
 
-        Evaluation(ByteString chaincodePolicy, Predicate<ByteString> endorsed) {
+        Evaluation(Space chaincode, ByteString chaincodePolicy, Predicate<ByteString> endorsed) {
+            this.chaincode = chaincode;
             this.chaincodePolicy = chaincodePolicy;
             this.endorsed = endorsed;
         }
@@ -123,7 +133,7 @@ public final class EndorsementCheck {
         /** A transaction that changes only keys with policies of their own need not satisfy that of the chaincode. */
         boolean isSatisfied(Optional<Namespace> changes) {
             return (changes.isEmpty() || areWritesAllowed(changes.get()))
-                    && (anySatisfied || endorsed.test(chaincodePolicy));
+                    && (anySatisfied || meets(chaincode, null, chaincodePolicy));
         }
 
         private boolean areWritesAllowed(Namespace changes) {
@@ -142,14 +152,15 @@ public final class EndorsementCheck {
         }
 
         private boolean isAllowed(Space space, ByteString key) {
-            if (!withChangedPolicy.isEmpty() && withChangedPolicy.contains(new SpaceKey(space, key))) {
-                return false;
+            Height changedBy = withChangedPolicy.isEmpty() ? null : withChangedPolicy.get(new SpaceKey(space, key));
+            if (changedBy != null) {
+                return fail(new UnmetPolicy.Changed(new SpaceKey(space, key), changedBy));
             }
             ByteString own = keyPolicy(space, key);
             if (own.isEmpty()) {
                 return satisfiesSpace(space);
             }
-            anySatisfied = endorsed.test(Fields.serialise(ApplicationPolicy.SIGNATURE_POLICY_FIELD_NUMBER, own));
+            anySatisfied = meets(space, key, Fields.serialise(ApplicationPolicy.SIGNATURE_POLICY_FIELD_NUMBER, own));
             return anySatisfied;
         }
 
@@ -161,22 +172,31 @@ public final class EndorsementCheck {
             if (!space.isPublic()) {
                 Optional<ByteString> found = definitions.policy(space);
                 if (found.isEmpty()) {
-                    return false;
+                    return fail(new UnmetPolicy.NoCollection(space));
                 }
                 policy = found.get();
             }
             if (policy.isEmpty()) {
-                return satisfies(ByteString.EMPTY, chaincodePolicy);
+                return satisfies(chaincode, chaincodePolicy);
             }
-            return satisfies(space.collection(), policy);
+            return satisfies(space, policy);
         }
 
-        private boolean satisfies(ByteString what, ByteString policy) {
-            if (!satisfied.contains(what) && endorsed.test(policy)) {
-                satisfied.add(what);
+        private boolean satisfies(Space owner, ByteString policy) {
+            if (!satisfied.contains(owner.collection()) && meets(owner, null, policy)) {
+                satisfied.add(owner.collection());
                 anySatisfied = true;
             }
-            return satisfied.contains(what);
+            return satisfied.contains(owner.collection());
+        }
+
+        private boolean meets(Space space, @Nullable ByteString key, ByteString policy) {
+            return endorsed.test(policy) || fail(new UnmetPolicy.Unsatisfied(space, key, policy));
+        }
+
+        private boolean fail(UnmetPolicy why) {
+            unmet = why;
+            return false;
         }
     }
 }

@@ -53,17 +53,18 @@ public final class EndorsementPolicies {
     }
 
     private boolean evaluate(ByteString policy, List<Signer> endorsers) {
-        return compile(policy)
+        return parse(policy)
+                .flatMap(this::compile)
                 .filter(compiled -> compiled.evaluate(endorsers).isEmpty())
                 .isPresent();
     }
 
-    private Optional<? extends Policy> compile(ByteString serialized) {
-        Fields fields = Fields.read(APPLICATION_POLICY, serialized);
-        if (fields == null) {
-            return Optional.empty();
-        }
-        ApplicationPolicy policy = fields.toMessage(ApplicationPolicy.parser());
+    static Optional<ApplicationPolicy> parse(ByteString serialized) {
+        return Optional.ofNullable(Fields.read(APPLICATION_POLICY, serialized))
+                .map(fields -> fields.toMessage(ApplicationPolicy.parser()));
+    }
+
+    Optional<? extends Policy> compile(ApplicationPolicy policy) {
         return switch (policy.getTypeCase()) {
             case SIGNATURE_POLICY ->
                 SignaturePolicy.compileUnbounded(policy.getSignaturePolicy()).accepted();

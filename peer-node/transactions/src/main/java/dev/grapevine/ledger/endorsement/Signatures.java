@@ -2,11 +2,14 @@ package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.Msps;
+import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
+import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.cache.CacheBudget;
 import dev.grapevine.proto.cache.DigestCache;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
  * Checks signatures under one configuration of a channel. Identities are cached, so a new configuration needs a new object.
@@ -82,7 +86,30 @@ public final class Signatures {
         };
     }
 
-    private Optional<Signer> signer(ByteString serialized) {
+    /** Explains why a signature is not {@linkplain #isByMember by a member}. */
+    public Reason whyNotByMember(SignedData signed) {
+        return new Reason(
+                TxValidationCode.BAD_CREATOR_SIGNATURE,
+                signer(signed.identity())
+                        .map(creator -> "The creator is " + SignerText.of(creator) + ", but "
+                                + (signed.signature().isEmpty()
+                                        ? "the transaction has no signature"
+                                        : creator.identity()
+                                                .flatMap(Identity::validate)
+                                                .map(SignerText::of)
+                                                .orElse(SignerText.BAD_SIGNATURE))
+                                + ".")
+                        .orElseGet(() -> "The creator is no member of the channel, because "
+                                + whyUnknown(signed.identity()) + "."));
+    }
+
+    /** Explains, as a clause, why an identity has no {@link #signer}. */
+    String whyUnknown(ByteString serialized) {
+        Verdict<Identity> identity = msps.deserialize(serialized);
+        return identity.isAccepted() ? "its identity is malformed" : SignerText.of(identity.rejection());
+    }
+
+    Optional<Signer> signer(ByteString serialized) {
         Optional<Signer> known = cache.get(serialized);
         if (known != null) {
             return known;

@@ -59,6 +59,11 @@ public final class Signer implements Signatory {
         return new Signer(mspId);
     }
 
+    /** Returns the identity, or nothing for the holder of an Idemix credential. */
+    Optional<Identity> identity() {
+        return Optional.ofNullable(identity);
+    }
+
     boolean isIdemix() {
         return identity == null;
     }

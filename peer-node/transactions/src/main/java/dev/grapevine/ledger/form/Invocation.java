@@ -2,6 +2,8 @@ package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.reason.ClientText;
+import dev.grapevine.ledger.reason.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A chaincode's answer to a proposal, with its endorsements.
  *
- * @param fault why it cannot be judged, or VALID; then the other components are complete
+ * @param fault why it cannot be judged, or null; then the other components are complete
  * @param chaincode name of the chaincode that was invoked
  * @param version version of that chaincode, as its endorsers state it
  * @param time at which the creator claims to have made the transaction
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param endorsements in the order of the transaction
  */
 public record Invocation(
-        TxValidationCode fault,
+        @Nullable Reason fault,
         ByteString chaincode,
         ByteString version,
         Instant time,
@@ -36,7 +38,7 @@ public record Invocation(
     static final MessageType ACTION = MessageType.of(ChaincodeAction.getDescriptor());
     private static final MessageType EVENT = MessageType.of(ChaincodeEvent.getDescriptor());
 
-    private static Invocation faulty(TxValidationCode fault) {
+    private static Invocation faulty(Reason fault) {
         return new Invocation(
                 fault, ByteString.EMPTY, ByteString.EMPTY, Instant.EPOCH, new ReadWriteSet(List.of()), List.of());
     }
@@ -50,24 +52,35 @@ public record Invocation(
     static Invocation of(ByteString headerExtension, Instant time, Fields endorsed, Fields response) {
         Fields extension = Fields.read(EXTENSION, headerExtension);
         if (extension == null) {
-            return faulty(TxValidationCode.BAD_HEADER_EXTENSION);
+            return faulty(new Reason(
+                    TxValidationCode.BAD_HEADER_EXTENSION,
+                    "The extension of the channel header, which names the chaincode, is malformed."));
         }
         ByteString serialized = response.bytes(ProposalResponsePayload.EXTENSION_FIELD_NUMBER);
         Fields action = serialized.isEmpty() ? null : Fields.read(ACTION, serialized);
         if (action == null) {
-            return faulty(TxValidationCode.BAD_RESPONSE_PAYLOAD);
+            return faulty(new Reason(
+                    TxValidationCode.BAD_RESPONSE_PAYLOAD,
+                    "The chaincode action in the endorsed response is missing or malformed."));
         }
         ReadWriteSet changes = ReadWriteSet.read(action.bytes(ChaincodeAction.RESULTS_FIELD_NUMBER));
         if (changes == null) {
-            return faulty(TxValidationCode.BAD_RWSET);
+            return faulty(new Reason(
+                    TxValidationCode.BAD_RWSET,
+                    "The read-write set is malformed, or has a key or name that is not UTF-8."));
         }
         Fields invoked = extension.message(ChaincodeHeaderExtension.CHAINCODE_ID_FIELD_NUMBER);
         Fields answered = action.message(ChaincodeAction.CHAINCODE_ID_FIELD_NUMBER);
-        TxValidationCode fault = fault(invoked, answered, action, changes);
-        return fault != TxValidationCode.VALID || invoked == null || answered == null
+        if (invoked == null || answered == null) {
+            return faulty(new Reason(
+                    TxValidationCode.INVALID_OTHER_REASON,
+                    (invoked == null ? "The channel header" : "The endorsed response") + " has no chaincode ID."));
+        }
+        Reason fault = fault(invoked, answered, action, changes);
+        return fault != null
                 ? faulty(fault)
                 : new Invocation(
-                        fault,
+                        null,
                         invoked.bytes(ChaincodeID.NAME_FIELD_NUMBER),
                         answered.bytes(ChaincodeID.VERSION_FIELD_NUMBER),
                         time,
@@ -82,7 +95,7 @@ public record Invocation(
         return changes == null
                 ? null
                 : new Invocation(
-                        TxValidationCode.VALID,
+                        null,
                         answered == null ? ByteString.EMPTY : answered.bytes(ChaincodeID.NAME_FIELD_NUMBER),
                         answered == null ? ByteString.EMPTY : answered.bytes(ChaincodeID.VERSION_FIELD_NUMBER),
                         time,
@@ -90,22 +103,36 @@ public record Invocation(
                         List.of());
     }
 
-    private static TxValidationCode fault(
-            @Nullable Fields invoked, @Nullable Fields answered, Fields action, ReadWriteSet changes) {
-        if (invoked == null || answered == null) {
-            return TxValidationCode.INVALID_OTHER_REASON;
-        }
+    private static @Nullable Reason fault(Fields invoked, Fields answered, Fields action, ReadWriteSet changes) {
         ByteString name = invoked.bytes(ChaincodeID.NAME_FIELD_NUMBER);
-        if (name.isEmpty()
-                || !name.equals(answered.bytes(ChaincodeID.NAME_FIELD_NUMBER))
-                || answered.bytes(ChaincodeID.VERSION_FIELD_NUMBER).isEmpty()) {
-            return TxValidationCode.INVALID_CHAINCODE;
+        if (name.isEmpty()) {
+            return new Reason(
+                    TxValidationCode.INVALID_CHAINCODE, "The chaincode ID in the channel header has no name.");
+        }
+        ByteString responder = answered.bytes(ChaincodeID.NAME_FIELD_NUMBER);
+        if (!name.equals(responder)) {
+            return new Reason(
+                    TxValidationCode.INVALID_CHAINCODE,
+                    "The transaction invokes chaincode " + ClientText.name(name)
+                            + ", but the endorsed response is from chaincode " + ClientText.name(responder) + ".");
+        }
+        if (answered.bytes(ChaincodeID.VERSION_FIELD_NUMBER).isEmpty()) {
+            return new Reason(
+                    TxValidationCode.INVALID_CHAINCODE,
+                    "The endorsed response has no version of chaincode " + ClientText.name(name) + ".");
         }
         ByteString event = action.bytes(ChaincodeAction.EVENTS_FIELD_NUMBER);
         if (!event.isEmpty() && !isEventOf(name, event)) {
-            return TxValidationCode.INVALID_OTHER_REASON;
+            return new Reason(
+                    TxValidationCode.INVALID_OTHER_REASON,
+                    "The chaincode event is malformed, or is not from chaincode " + ClientText.name(name) + ".");
         }
-        return changes.hasRepeatedNamespace() ? TxValidationCode.ILLEGAL_WRITESET : TxValidationCode.VALID;
+        ByteString repeated = changes.repeatedNamespace();
+        return repeated == null
+                ? null
+                : new Reason(
+                        TxValidationCode.ILLEGAL_WRITESET,
+                        "The read-write set has more than one part for chaincode " + ClientText.name(repeated) + ".");
     }
 
     private static boolean isEventOf(ByteString chaincode, ByteString serialized) {

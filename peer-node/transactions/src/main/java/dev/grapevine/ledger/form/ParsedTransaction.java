@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param envelopeFault what comes after the signature and before the id, or VALID
  * @param configuration the serialised common.ConfigEnvelope, if it is a configuration without a fault
  * @param invocation what a chaincode did, if it is a transaction of a chaincode without a fault of header or envelope
+ * @param flaw a sentence about the fault of header or envelope; empty if there is none
  */
 public record ParsedTransaction(
         ByteString id,
@@ -24,9 +25,10 @@ public record ParsedTransaction(
         @Nullable SignedData submission,
         TxValidationCode envelopeFault,
         @Nullable ByteString configuration,
-        @Nullable Invocation invocation) {
+        @Nullable Invocation invocation,
+        String flaw) {
 
-    static ParsedTransaction illegible(ByteString id, TxValidationCode fault) {
-        return new ParsedTransaction(id, fault, ByteString.EMPTY, null, TxValidationCode.VALID, null, null);
+    static ParsedTransaction illegible(ByteString id, TxValidationCode fault, String flaw) {
+        return new ParsedTransaction(id, fault, ByteString.EMPTY, null, TxValidationCode.VALID, null, null, flaw);
     }
 }

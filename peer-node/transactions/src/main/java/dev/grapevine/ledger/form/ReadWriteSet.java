@@ -88,12 +88,17 @@ public record ReadWriteSet(List<Namespace> namespaces) {
                 new KeyAccess(access.space(), List.of(), access.writes(), access.metadataWrites(), ByteString.EMPTY));
     }
 
-    /** Whether a namespace occurs more than once, which nothing honest does. */
-    boolean hasRepeatedNamespace() {
+    /** Returns the first namespace that occurs more than once, which nothing honest does, or null. */
+    @Nullable
+    ByteString repeatedNamespace() {
         if (namespaces.size() < 2) {
-            return false;
+            return null;
         }
         Set<ByteString> names = new TreeSet<>(KeyOrder.BYTES);
-        return !namespaces.stream().map(Namespace::name).allMatch(names::add);
+        return namespaces.stream()
+                .map(Namespace::name)
+                .filter(name -> !names.add(name))
+                .findFirst()
+                .orElse(null);
     }
 }

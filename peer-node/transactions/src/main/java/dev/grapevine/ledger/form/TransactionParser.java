@@ -3,6 +3,7 @@ package dev.grapevine.ledger.form;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
 import java.time.Instant;
@@ -39,17 +40,27 @@ public final class TransactionParser {
     public static ParsedTransaction parse(ByteString entry) {
         Fields envelope = Fields.read(ENVELOPE, entry);
         if (envelope == null) {
-            return ParsedTransaction.illegible(ByteString.EMPTY, TxValidationCode.INVALID_OTHER_REASON);
+            return ParsedTransaction.illegible(
+                    ByteString.EMPTY,
+                    TxValidationCode.INVALID_OTHER_REASON,
+                    "The entry of the block is not an envelope.");
         }
         ByteString signed = envelope.bytes(Envelope.PAYLOAD_FIELD_NUMBER);
         Fields payload = Fields.read(PAYLOAD, signed);
         if (payload == null) {
-            return ParsedTransaction.illegible(ByteString.EMPTY, TxValidationCode.BAD_PAYLOAD);
+            return ParsedTransaction.illegible(
+                    ByteString.EMPTY, TxValidationCode.BAD_PAYLOAD, "The payload of the envelope is malformed.");
         }
         Headers headers = Headers.of(payload.message(Payload.HEADER_FIELD_NUMBER));
-        if (headers == null || !headers.areGood()) {
-            ByteString id = headers == null ? ByteString.EMPTY : headers.id();
-            return ParsedTransaction.illegible(id, TxValidationCode.BAD_COMMON_HEADER);
+        if (headers == null) {
+            return ParsedTransaction.illegible(
+                    ByteString.EMPTY,
+                    TxValidationCode.BAD_COMMON_HEADER,
+                    "The header of the payload is missing, or its channel header is malformed.");
+        }
+        String flaw = headers.flaw();
+        if (flaw != null) {
+            return ParsedTransaction.illegible(headers.id(), TxValidationCode.BAD_COMMON_HEADER, flaw);
         }
         SignedData submission =
                 new SignedData(headers.creator(), signed, envelope.bytes(Envelope.SIGNATURE_FIELD_NUMBER));
@@ -93,7 +104,8 @@ public final class TransactionParser {
                 null,
                 TxValidationCode.VALID,
                 configuration,
-                invocation);
+                invocation,
+                "");
     }
 
     private static UndecidableException unreadable() {
@@ -138,7 +150,11 @@ public final class TransactionParser {
         return switch (headers.type()) {
             case HeaderType.CONFIG_VALUE ->
                 data.isEmpty()
-                        ? faulty(headers, submission, TxValidationCode.INVALID_CONFIG_TRANSACTION)
+                        ? faulty(
+                                headers,
+                                submission,
+                                TxValidationCode.INVALID_CONFIG_TRANSACTION,
+                                "The configuration transaction is empty.")
                         : new ParsedTransaction(
                                 headers.id(),
                                 TxValidationCode.VALID,
@@ -146,58 +162,88 @@ public final class TransactionParser {
                                 submission,
                                 TxValidationCode.VALID,
                                 data,
-                                null);
+                                null,
+                                "");
             case HeaderType.ENDORSER_TRANSACTION_VALUE -> invocation(headers, submission, data);
-            default -> faulty(headers, submission, TxValidationCode.UNSUPPORTED_TX_PAYLOAD);
+            default ->
+                faulty(
+                        headers,
+                        submission,
+                        TxValidationCode.UNSUPPORTED_TX_PAYLOAD,
+                        "The transaction is a configuration update, which the ordering service should have turned into a configuration.");
         };
     }
 
-    private static ParsedTransaction faulty(Headers headers, SignedData submission, TxValidationCode fault) {
+    private static ParsedTransaction faulty(
+            Headers headers, SignedData submission, TxValidationCode fault, String flaw) {
         return new ParsedTransaction(
-                headers.id(), TxValidationCode.VALID, headers.forChannel(), submission, fault, null, null);
+                headers.id(), TxValidationCode.VALID, headers.forChannel(), submission, fault, null, null, flaw);
     }
 
     private static ParsedTransaction invocation(Headers headers, SignedData submission, ByteString data) {
         if (!headers.claimedId().equals(headers.computedId())) {
-            return faulty(headers, submission, TxValidationCode.BAD_PROPOSAL_TXID);
+            return faulty(
+                    headers,
+                    submission,
+                    TxValidationCode.BAD_PROPOSAL_TXID,
+                    "The transaction ID is " + ClientText.quoted(headers.claimedId())
+                            + ", but the hash of its nonce and creator is "
+                            + headers.computedId().toStringUtf8() + ".");
         }
-        Invocation invocation = invocation(headers, data);
-        return invocation == null
-                ? faulty(headers, submission, TxValidationCode.INVALID_ENDORSER_TRANSACTION)
-                : new ParsedTransaction(
-                        headers.id(),
-                        TxValidationCode.VALID,
-                        headers.forChannel(),
-                        submission,
-                        TxValidationCode.VALID,
-                        null,
-                        invocation);
+        Fields transaction = data.isEmpty() ? null : Fields.read(TRANSACTION, data);
+        if (transaction == null) {
+            return malformed(headers, submission, "The data of the payload is empty, or is not a transaction.");
+        }
+        List<Fields> actions = transaction.messages(Transaction.ACTIONS_FIELD_NUMBER);
+        return actions.size() == 1
+                ? invocation(headers, submission, actions.get(0))
+                : malformed(headers, submission, "The transaction has " + actions.size() + " actions instead of one.");
     }
 
-    private static @Nullable Invocation invocation(Headers headers, ByteString data) {
-        Fields transaction = data.isEmpty() ? null : Fields.read(TRANSACTION, data);
-        List<Fields> actions = transaction == null ? List.of() : transaction.messages(Transaction.ACTIONS_FIELD_NUMBER);
-        if (actions.size() != 1) {
-            return null;
-        }
-        ByteString header = actions.get(0).bytes(TransactionAction.HEADER_FIELD_NUMBER);
+    private static ParsedTransaction malformed(Headers headers, SignedData submission, String flaw) {
+        return faulty(headers, submission, TxValidationCode.INVALID_ENDORSER_TRANSACTION, flaw);
+    }
+
+    private static ParsedTransaction invocation(Headers headers, SignedData submission, Fields action) {
+        ByteString header = action.bytes(TransactionAction.HEADER_FIELD_NUMBER);
         Fields signatureHeader = Fields.read(SIGNATURE_HEADER, header);
-        Fields payload = Fields.read(ACTION_PAYLOAD, actions.get(0).bytes(TransactionAction.PAYLOAD_FIELD_NUMBER));
-        if (signatureHeader == null || !Headers.isSignatureHeaderGood(signatureHeader) || payload == null) {
-            return null;
+        if (signatureHeader == null || !Headers.isSignatureHeaderGood(signatureHeader)) {
+            return malformed(
+                    headers, submission, "The header of the action is malformed, or lacks its nonce or creator.");
+        }
+        Fields payload = Fields.read(ACTION_PAYLOAD, action.bytes(TransactionAction.PAYLOAD_FIELD_NUMBER));
+        if (payload == null) {
+            return malformed(headers, submission, "The payload of the action is malformed.");
         }
         Fields endorsed = payload.message(ChaincodeActionPayload.ACTION_FIELD_NUMBER);
         ByteString proposal = payload.bytes(ChaincodeActionPayload.CHAINCODE_PROPOSAL_PAYLOAD_FIELD_NUMBER);
         if (endorsed == null || proposal.isEmpty()) {
-            return null;
+            return malformed(
+                    headers,
+                    submission,
+                    "The action lacks " + (endorsed == null ? "the endorsed response." : "the proposal."));
         }
         Fields response =
                 Fields.read(RESPONSE, endorsed.bytes(ChaincodeEndorsedAction.PROPOSAL_RESPONSE_PAYLOAD_FIELD_NUMBER));
-        return response != null
-                        && response.bytes(ProposalResponsePayload.PROPOSAL_HASH_FIELD_NUMBER)
-                                .equals(Sha256.of(headers.channelHeader(), header, proposal))
-                ? Invocation.of(headers.extension(), headers.time(), endorsed, response)
-                : null;
+        if (response == null) {
+            return malformed(headers, submission, "The endorsed response is malformed.");
+        }
+        if (!response.bytes(ProposalResponsePayload.PROPOSAL_HASH_FIELD_NUMBER)
+                .equals(Sha256.of(headers.channelHeader(), header, proposal))) {
+            return malformed(
+                    headers,
+                    submission,
+                    "The endorsed response has the hash of another proposal than the one in the transaction.");
+        }
+        return new ParsedTransaction(
+                headers.id(),
+                TxValidationCode.VALID,
+                headers.forChannel(),
+                submission,
+                TxValidationCode.VALID,
+                null,
+                Invocation.of(headers.extension(), headers.time(), endorsed, response),
+                "");
     }
 
     /** The two headers of an envelope, as far as they can be read. */
@@ -229,14 +275,22 @@ public final class TransactionParser {
                             .build());
         }
 
-        boolean areGood() {
+        /** Returns a sentence about the first fault of the headers, or null if they have none. */
+        @Nullable
+        String flaw() {
             boolean knownType = type() == HeaderType.CONFIG_VALUE
                     || type() == HeaderType.CONFIG_UPDATE_VALUE
                     || type() == HeaderType.ENDORSER_TRANSACTION_VALUE;
-            return knownType
-                    && channel.number(ChannelHeader.EPOCH_FIELD_NUMBER) == 0
-                    && signature != null
-                    && isSignatureHeaderGood(signature);
+            if (!knownType) {
+                return "The channel header has the type " + type() + ", which does not belong in a block.";
+            }
+            long epoch = channel.number(ChannelHeader.EPOCH_FIELD_NUMBER);
+            if (epoch != 0) {
+                return "The channel header has the epoch " + Long.toUnsignedString(epoch) + " instead of 0.";
+            }
+            return signature != null && isSignatureHeaderGood(signature)
+                    ? null
+                    : "The signature header is malformed, or lacks its nonce or creator.";
         }
 
         static boolean isSignatureHeaderGood(Fields header) {

@@ -4,11 +4,13 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.CollectionHistory;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.privatedata.HashedSet;
+import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.update.Updates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
@@ -26,6 +28,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * @param collections definitions of collections that came into force with it
  * @param privateSets the private data that its transactions wrote, but for repeated ones, in their order
  * @param kinds the number of its transactions of each kind
+ * @param reasons why its transactions are invalid, by their indexes. Of codes that were taken over, only conflicts have one
  * @param trusted whether the codes were taken from a replaced Go peer
  */
 public record ValidatedBlock(
@@ -40,35 +43,8 @@ public record ValidatedBlock(
         List<CollectionHistory.Change> collections,
         List<HashedSet> privateSets,
         Map<Kind, Integer> kinds,
+        SortedMap<Integer, Reason> reasons,
         boolean trusted) {
-    /** A block that was not taken on trust. */
-    public ValidatedBlock(
-            Block block,
-            ByteString codes,
-            ByteString commitHash,
-            List<ByteString> transactionIds,
-            Updates updates,
-            List<Expiry> expired,
-            List<Expiry> expiries,
-            List<HistoryEntry> history,
-            List<CollectionHistory.Change> collections,
-            List<HashedSet> privateSets,
-            Map<Kind, Integer> kinds) {
-        this(
-                block,
-                codes,
-                commitHash,
-                transactionIds,
-                updates,
-                expired,
-                expiries,
-                history,
-                collections,
-                privateSets,
-                kinds,
-                false);
-    }
-
     public long number() {
         return block.getHeader().getNumber();
     }

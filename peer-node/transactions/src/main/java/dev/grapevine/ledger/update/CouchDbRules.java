@@ -4,7 +4,11 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.form.JsonObject;
 import dev.grapevine.ledger.form.KeyAccess.Write;
 import dev.grapevine.ledger.form.ReadWriteSet;
+import dev.grapevine.ledger.reason.ClientText;
+import dev.grapevine.ledger.reason.Reason;
 import java.util.Optional;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.jspecify.annotations.Nullable;
 
 /** The limits of a peer with CouchDB: it reserves some names for itself. Hashed keys are written in another form and always fit. */
 public final class CouchDbRules {
@@ -13,15 +17,25 @@ public final class CouchDbRules {
 
     private CouchDbRules() {}
 
-    /** Whether all public writes of a transaction can be stored. If not, it is an INVALID_WRITESET to such a peer. */
-    public static boolean allow(ReadWriteSet transaction) {
-        return transaction.namespaces().stream()
-                .flatMap(namespace -> namespace.publicKeys().writes().stream())
-                .allMatch(CouchDbRules::allows);
-    }
-
-    private static boolean allows(Write write) {
-        return keyRefusal(write.key()).isEmpty() && valueRefusal(write.value()).isEmpty();
+    /** Explains why such a peer finds a transaction an INVALID_WRITESET. The result is null if it can store all public writes. */
+    public static @Nullable Reason refusal(ReadWriteSet transaction) {
+        for (ReadWriteSet.Namespace namespace : transaction.namespaces()) {
+            for (Write write : namespace.publicKeys().writes()) {
+                Optional<String> why = keyRefusal(write.key())
+                        .map(error -> write.key().isEmpty() ? "an empty key" : "a key that begins with an underscore")
+                        .or(() -> JsonObject.findName(write.value(), CouchDbRules::isReserved)
+                                .map(name -> "a value with the reserved field "
+                                        + ClientText.quoted(ByteString.copyFromUtf8(name))));
+                if (why.isPresent()) {
+                    return new Reason(
+                            TxValidationCode.INVALID_WRITESET,
+                            "The transaction writes "
+                                    + ClientText.keyIn(namespace.publicKeys().space(), write.key())
+                                    + ", but CouchDB cannot store " + why.get() + ".");
+                }
+            }
+        }
+        return null;
     }
 
     /** Fabric's error for a key that CouchDB cannot store; empty if the key is allowed. */

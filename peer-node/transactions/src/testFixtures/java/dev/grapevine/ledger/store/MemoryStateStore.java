@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.SpaceKey;
 import dev.grapevine.ledger.state.StateEntry;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ public final class MemoryStateStore implements StateStore {
     private final Set<ByteString> transactions = new HashSet<>();
     private final Map<Long, List<Expiry>> expiries = new HashMap<>();
     private final NavigableMap<ByteString, ByteString> collections = new TreeMap<>(BYTES);
+    private final Map<SpaceKey, Height> lastWrites = new HashMap<>();
     private Savepoint savepoint = Savepoint.NONE;
 
     @Override
@@ -44,6 +46,11 @@ public final class MemoryStateStore implements StateStore {
     public @Nullable Height version(Space space, ByteString key) {
         StateEntry entry = get(space, key);
         return entry == null ? null : entry.version();
+    }
+
+    @Override
+    public @Nullable Height lastWrite(Space space, ByteString key) {
+        return lastWrites.get(new SpaceKey(space, key));
     }
 
     @Override
@@ -117,6 +124,10 @@ public final class MemoryStateStore implements StateStore {
         block.updates().spaces().forEach((space, changes) -> changes.forEach((key, entry) -> put(space, key, entry)));
         block.expired().forEach(expiry -> spaces.get(expiry.space()).remove(expiry.key()));
         block.transactionIds().forEach(id -> transactions.add(copy(id)));
+        block.history()
+                .forEach(entry -> lastWrites.put(
+                        new SpaceKey(entry.space(), copy(entry.write().key())),
+                        new Height(block.number(), entry.transaction())));
         block.expiries().forEach(this::add);
         expiries.remove(block.number());
         block.collections()

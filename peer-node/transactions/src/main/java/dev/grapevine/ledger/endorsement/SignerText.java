@@ -1,0 +1,38 @@
+package dev.grapevine.ledger.endorsement;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.ledger.reason.ClientText;
+import dev.grapevine.proto.Rejection;
+
+/** Names signers, and the faults of their identities, within a sentence. */
+final class SignerText {
+    static final String BAD_SIGNATURE = "its signature does not verify";
+
+    private static final int MAX_DETAIL = 300;
+
+    private SignerText() {}
+
+    static String of(Signer signer) {
+        return signer.identity().map(SignerText::of).orElse("an Idemix identity");
+    }
+
+    static String of(Identity identity) {
+        return ClientText.name(ByteString.copyFromUtf8(identity.commonName())) + " of "
+                + ClientText.name(ByteString.copyFromUtf8(identity.mspId().name()));
+    }
+
+    static String of(Rejection fault) {
+        String detail = ClientText.shortened(fault.detail(), MAX_DETAIL);
+        return switch (fault.reason()) {
+            case "revoked-identity" -> "its certificate is revoked (" + detail + ")";
+            case "unknown-authority" -> "its certificate is from an unknown CA (" + detail + ")";
+            case "unknown-organisation" -> detail;
+            case "not-peer", "not-client", "not-admin", "not-orderer" ->
+                "it lacks the role " + fault.reason().substring("not-".length());
+            case "not-in-unit" -> "it is " + detail;
+            case "other-identity" -> "the policy names another certificate";
+            default -> "its identity is not valid (" + detail + ")";
+        };
+    }
+}
