@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Our node fetches for Org1, always, and the Go peers never do; what happens to the orderers it gets over by itself. */
@@ -103,7 +104,16 @@ class OrderingServiceTest {
             String other = network.ordering().anotherThan(frozen);
 
             network.ordering().pause(frozen);
-            order(network, other, 3);
+            // A Raft follower loses the envelopes that it forwards to a frozen leader, so they are repeated.
+            AtomicLong nextAttempt = new AtomicLong(System.nanoTime());
+            Await.until(ANOTHER_LEADER, other + " has the block", () -> {
+                boolean isOrdered = network.ordering().height(other) >= 3;
+                if (!isOrdered && System.nanoTime() - nextAttempt.get() >= 0) {
+                    network.ordering().submit(network.ordering().address(other), 10, 1000);
+                    nextAttempt.set(System.nanoTime() + Duration.ofSeconds(15).toNanos());
+                }
+                return isOrdered;
+            });
 
             Duration late = FabricNetwork.awaitHeight(Duration.ofMinutes(2), 3, List.of(node));
             Figures.note("one of several orderers stands still: next block", late);
