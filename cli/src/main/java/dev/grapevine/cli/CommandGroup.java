@@ -17,6 +17,7 @@ import dev.grapevine.cli.material.CryptoCommand;
 import dev.grapevine.cli.node.DoctorCommand;
 import dev.grapevine.cli.node.NodeCommand;
 import dev.grapevine.cli.node.OrdererCommand;
+import dev.grapevine.cli.shadow.ShadowCommand;
 import dev.grapevine.cli.verify.VerifyCommand;
 import java.util.List;
 import picocli.CommandLine.HelpCommand;
@@ -41,7 +42,7 @@ enum CommandGroup {
 
     List<Class<?>> commands() {
         return switch (this) {
-            case PEER -> List.of(NodeCommand.class, DoctorCommand.class, PeersCommand.class);
+            case PEER -> List.of(NodeCommand.class, ShadowCommand.class, DoctorCommand.class, PeersCommand.class);
             case LEDGERS ->
                 List.of(
                         ChannelCommand.class,

@@ -33,7 +33,21 @@ import org.hyperledger.fabric.protos.common.SignatureHeader;
  *
  * @param configBlock number of the block that holds {@code config}
  */
-record BlockVerifier(ChannelConfig config, long configBlock) {
+public record BlockVerifier(ChannelConfig config, long configBlock) {
+
+    /** Returns why the orderers' signatures of a block do not satisfy the configuration that precedes it. Its data is not checked. */
+    public static Optional<Rejection> checkSignatures(ChannelConfig config, Block block) {
+        if (block.getMetadata().getMetadataCount() == 0) {
+            return fault("no-metadata", "it has no metadata");
+        }
+        try {
+            return new BlockVerifier(config, 0)
+                    .unsigned(
+                            BlockSignatures.of(block.getMetadata(), BlockHash.headerBytes(block.getHeader()), config));
+        } catch (InvalidProtocolBufferException e) {
+            return fault("malformed-block", String.valueOf(e.getMessage()));
+        }
+    }
 
     BlockVerdict verify(long number, ByteString bytes) {
         try {

@@ -28,6 +28,8 @@ import dev.grapevine.peer.orderer.OrdererTls;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.peer.shadow.Adoption;
+import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
@@ -38,6 +40,7 @@ import dev.grapevine.services.admin.LocalAdmin;
 import dev.grapevine.services.admin.PeerAdmin;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,6 +84,7 @@ final class PeerParts implements NodeParts {
         this.resources = resources;
         this.runtime = runtime;
         runtime.atEnd(GoPeerLock.take(options.nodeOptions().storage())::close);
+        adoptShadow(options);
         LedgerDirectory ledgers =
                 LedgerDirectory.open(options.nodeOptions().storage().resolve("ledgers"), options.snapshots(), meters);
         runtime.atEnd(ledgers::close);
@@ -116,6 +120,20 @@ final class PeerParts implements NodeParts {
         admin = new LocalAdmin(
                 channels.open(), channels, reports, chaincodes::statuses, operations, resources.services());
         services = forClients.all(chaincodes, admin, transport.tlsCertificateHash());
+    }
+
+    private static void adoptShadow(PeerOptions options) throws IOException {
+        Path storage = options.nodeOptions().storage();
+        Adoption.requireReachable(storage);
+        Optional<Path> shadow = options.get(LedgerKeys.SHADOW_DIR);
+        if (shadow.isPresent()) {
+            new Adoption(
+                            new ShadowDirectory(shadow.get()),
+                            storage,
+                            options.serviceSettings().stateDatabase(),
+                            options.nodeOptions().identity().mspId())
+                    .run();
+        }
     }
 
     private PeerPorts ports(ConfiguredTrust trust, GrpcTransport transport) {

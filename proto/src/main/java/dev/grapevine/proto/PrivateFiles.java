@@ -23,7 +23,10 @@ public final class PrivateFiles {
      * @throws IOException if that is impossible
      */
     public static void createFolder(Path folder) throws IOException {
-        Files.createDirectories(folder, attributes(folder, FOLDER));
+        // Some releases of Java 17 refuse a symbolic link to a directory.
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder, attributes(folder, FOLDER));
+        }
     }
 
     /**

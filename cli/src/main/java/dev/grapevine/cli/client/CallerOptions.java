@@ -15,6 +15,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -78,6 +79,11 @@ public final class CallerOptions {
                     + " CORE_PEER_TLS_CLIENTCERT_FILE and CORE_PEER_TLS_CLIENTKEY_FILE)");
         }
         return Connection.open(address, identity(), new TlsFiles(tlsRoots, clientCertificate, clientKey));
+    }
+
+    /** The MSP ID that was given, if any. */
+    public Optional<MspId> mspId() {
+        return Optional.ofNullable(mspId).filter(id -> !id.isEmpty()).map(MspId::new);
     }
 
     /** The identity that signs, as it is in its folder. */

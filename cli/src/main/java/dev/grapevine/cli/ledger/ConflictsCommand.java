@@ -4,9 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
-import dev.grapevine.cli.channel.ChannelOption;
-import dev.grapevine.cli.client.ConnectionOptions;
-import dev.grapevine.cli.client.ExplanationClient;
 import dev.grapevine.ledger.explain.ContendedKeys;
 import dev.grapevine.proto.state.Conflicts;
 import picocli.CommandLine.Command;
@@ -23,10 +20,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 public final class ConflictsCommand implements Runnable {
     @Mixin
-    private ConnectionOptions node = new ConnectionOptions();
-
-    @Mixin
-    private ChannelOption channel = new ChannelOption();
+    private ExplainerOptions explainer = new ExplainerOptions();
 
     @Option(names = "--from-block", paramLabel = "N", description = "Count the conflicts from this block on (0).")
     private long fromBlock;
@@ -40,9 +34,8 @@ public final class ConflictsCommand implements Runnable {
             throw new WrongUsage(
                     "--from-block must not be negative, and --top must be between 1 and " + ContendedKeys.MAX_KEYS);
         }
-        Conflicts found =
-                node.ask(connection -> new ExplanationClient(connection, channel.name()).conflicts(fromBlock, top));
-        node.print(json(found), text(found));
+        Conflicts found = explainer.conflicts(fromBlock, top);
+        explainer.print(json(found), text(found));
     }
 
     public static ObjectNode json(Conflicts found) {

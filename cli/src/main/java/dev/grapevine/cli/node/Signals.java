@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles signals as a Go peer does. It reaches {@code sun.misc.Signal} by reflection, because javac's warning about that class cannot be suppressed. */
-final class Signals {
+public final class Signals {
     private static final Logger LOG = LoggerFactory.getLogger(Signals.class);
 
     private Signals() {}
@@ -22,8 +22,13 @@ final class Signals {
 
     /** Makes SIGTERM and SIGINT end the process with status 0, after the shutdown hooks. The JVM's own status is 128 plus the signal's number. */
     static void exitNormallyOnTermination() {
-        handle("TERM", () -> System.exit(0));
-        handle("INT", () -> System.exit(0));
+        onTermination(() -> System.exit(0));
+    }
+
+    /** Runs an action on SIGTERM and SIGINT, in place of the end of the process. */
+    public static void onTermination(Runnable action) {
+        handle("TERM", action);
+        handle("INT", action);
     }
 
     private static void dumpThreads() {

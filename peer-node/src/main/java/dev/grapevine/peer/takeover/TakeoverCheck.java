@@ -8,7 +8,10 @@ import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.GoPeerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.shadow.Adoption;
+import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.settings.LedgerKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -77,7 +80,7 @@ public final class TakeoverCheck {
                                 .stream()
                                 .flatMap(survey -> new ChannelCheck(survey, directory).run().stream())
                                 .toList());
-        step("the data directory", new DirectoryCheck(directory, snapshots, saved.sum())::run);
+        step("the data directory", new DirectoryCheck(directory, snapshots, saved.sum() + checkShadow())::run);
         findings.addAll(ledgers);
         step("the external builders", packages::builders);
         step("the chaincode packages", () -> packages.packages(directory));
@@ -101,6 +104,38 @@ public final class TakeoverCheck {
             return step.run();
         } catch (IOException | UncheckedIOException e) {
             return List.of(Finding.wrong(subject + " cannot be examined: " + Printable.reason(e), "", ""));
+        }
+    }
+
+    /** Returns the size of the ledgers that the takeover is going to adopt. */
+    private long checkShadow() {
+        ShadowDirectory shadow = configuration
+                .services()
+                .get(LedgerKeys.SHADOW_DIR)
+                .map(ShadowDirectory::new)
+                .orElse(null);
+        if (shadow == null) {
+            return 0;
+        }
+        try {
+            Adoption adoption = new Adoption(
+                    shadow,
+                    directory,
+                    configuration.services().stateDatabase(),
+                    configuration.node().localMspId());
+            if (!adoption.isDue()) {
+                return 0;
+            }
+            adoption.checkSettings();
+            findings.add(Finding.good("the shadow in " + shadow.path()
+                    + " has this peer's settings, and its report says whether it can be adopted"));
+            return shadow.ledgerBytes();
+        } catch (IOException e) {
+            findings.add(Finding.wrong(
+                    "the shadow's ledgers cannot be adopted: " + Printable.reason(e),
+                    LedgerKeys.SHADOW_DIR.name(),
+                    "The peer refuses to start until this is corrected."));
+            return 0;
         }
     }
 

@@ -86,7 +86,8 @@ public record ClaimedVerdict(ByteString codes, ByteString commitHash) {
         return known == null ? "code " + code : known.name();
     }
 
-    private static boolean isByChance(int one, int other) {
+    /** Whether Go peers can give one transaction either of two different codes. */
+    public static boolean isByChance(int one, int other) {
         return Set.of(one, other)
                 .equals(Set.of(
                         TxValidationCode.ENDORSEMENT_POLICY_FAILURE_VALUE, TxValidationCode.INVALID_CHAINCODE_VALUE));

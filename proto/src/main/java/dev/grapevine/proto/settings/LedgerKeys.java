@@ -55,6 +55,11 @@ public final class LedgerKeys {
             .added("Uses a replaced Go peer's validation codes for all of its blocks, which [shortens the "
                     + "takeover](replace-go-peers.md#validation-codes-taken-on-trust).");
 
+    public static final Key<Optional<Path>> SHADOW_DIR = SECTION.path("ledger.takeover.shadowDir")
+            .added(
+                    "Directory of a shadow, whose ledgers the first start [adopts](shadow.md#switching-in-seconds) instead of "
+                            + "validating the Go peer's chains again.");
+
     public static final Key<Integer> INTERNAL_QUERY_LIMIT = SECTION.count(
                     "ledger.state.couchDBConfig.internalQueryLimit", 1000)
             .same("Batch size of a rich query. It shows in bookmarks and with `skip`, so set it as on the Go "

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.MemoryShortException;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.large.LargeArrays;
@@ -17,8 +18,8 @@ import org.hyperledger.fabric.protos.common.BlockHeader;
  * A chain for readers: the durable blocks, in the form in which they are served. Every method reads from disk and blocks
  * its thread; any thread may call, the node's loop should not.
  *
- * <p>All methods throw {@link LedgerException} if the disk fails or what it holds is damaged, and {@link
- * NoStateException} once the ledger is closed. Those that read blocks throw {@link MemoryShortException} while a large block finds no
+ * <p>All methods throw {@link LedgerException} if the disk fails or what it holds is damaged, and
+ * {@link NoStateException} once the ledger is closed. Those that read blocks throw {@link MemoryShortException} while a large block finds no
  * memory.
  */
 public final class Chain {

@@ -2,15 +2,12 @@ package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
-import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
  * Appends blocks from the node's own disk to a ledger that is not open. Their hashes are checked, but not their signatures; their transactions
@@ -74,15 +71,7 @@ public final class ChainImport implements AutoCloseable {
             hasAddedResults = true;
             endFinishedRebuild();
         }
-        ClaimedVerdict claimed = ClaimedVerdict.of(block);
-        boolean complete = claimed.codes().size() == block.getData().getDataCount();
-        for (byte number : claimed.codes()) {
-            TxValidationCode code = TxValidationCode.forNumber(Byte.toUnsignedInt(number));
-            complete &= code != null && code != TxValidationCode.NOT_VALIDATED;
-        }
-        if (complete && claimed.commitHash().size() <= Sha256.LENGTH) {
-            new GoResults(store).put(block.getHeader(), new ValidationResult(claimed.codes(), claimed.commitHash()));
-        }
+        GoResults.in(block).ifPresent(result -> new GoResults(store).put(block.getHeader(), result));
     }
 
     /** A rebuild that has replaced all earlier results must not exempt further blocks from the comparison with the Go peer's. */

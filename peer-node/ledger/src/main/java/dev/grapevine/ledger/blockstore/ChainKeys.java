@@ -19,6 +19,9 @@ public final class ChainKeys {
     /** Number of the first block whose stored validation codes a rebuild does not take over. */
     public static final byte[] JUDGED_ANEW_FROM = "judged-anew-from".getBytes(StandardCharsets.UTF_8);
 
+    /** The same number for a rebuild that has been ordered and has not begun. */
+    public static final byte[] REBUILD_ORDERED = "rebuild-ordered".getBytes(StandardCharsets.UTF_8);
+
     /** The newest configuration block among the pruned ones, as it is served. */
     static final byte[] PRUNED_CONFIG = "pruned-config".getBytes(StandardCharsets.UTF_8);
 

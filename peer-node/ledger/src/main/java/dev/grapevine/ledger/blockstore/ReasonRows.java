@@ -8,6 +8,8 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.storage.StoredReason;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
@@ -38,6 +40,20 @@ public record ReasonRows(BlockStore store) {
 
     public Optional<Reason> at(TransactionPosition position) {
         return store.get(Table.REASONS, ChainKeys.position(position)).map(this::parse);
+    }
+
+    /** Returns the positions of the newest reasons before a block. */
+    public List<TransactionPosition> newest(long end, int limit) {
+        return store.use(open -> {
+            List<TransactionPosition> positions = new ArrayList<>();
+            try (RocksIterator rows = open.db().newIterator(open.of(Table.REASONS))) {
+                for (rows.seekForPrev(Keys.number(end)); rows.isValid() && positions.size() < limit; rows.prev()) {
+                    positions.add(ChainKeys.position(rows.key()));
+                }
+                rows.status();
+            }
+            return positions;
+        });
     }
 
     /**

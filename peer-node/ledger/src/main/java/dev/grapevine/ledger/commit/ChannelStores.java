@@ -1,15 +1,24 @@
 package dev.grapevine.ledger.commit;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.BlockValidator;
+import dev.grapevine.ledger.ChannelRules;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.index.ChannelIndexes;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
 import dev.grapevine.ledger.rocks.OnDemandThread;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Verdict;
 import java.time.Instant;
 import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param privateTables null if the peer stores no private data
  */
-record ChannelStores(RocksStateStore state, @Nullable PrivateTables privateTables, ChannelIndexes indexes) {
-    static ChannelStores open(
+public record ChannelStores(RocksStateStore state, @Nullable PrivateTables privateTables, ChannelIndexes indexes) {
+    public static ChannelStores open(
             ChannelId channel, BlockStore chain, ValidationSettings settings, Meters meters, Supplier<Instant> clock) {
         RocksStateStore state = new RocksStateStore(chain);
         PrivateDataSettings privateData = settings.privateData();
@@ -36,5 +45,30 @@ record ChannelStores(RocksStateStore state, @Nullable PrivateTables privateTable
                 meters,
                 OnDemandThread.named("ledger-indexes-" + channel));
         return new ChannelStores(state, privateTables, indexes);
+    }
+
+    /** Returns a validator for the block that follows the state. */
+    public BlockValidator validator(ChannelId channel, ValidationSettings settings) {
+        return new BlockValidator(
+                state, settings.database(), new ChannelRules(configuration(channel, settings.provider())));
+    }
+
+    /** The configuration after the last validated block, or the one that the channel begins with. */
+    private ChannelConfig configuration(ChannelId channel, SignatureProvider provider) {
+        BlockStore chain = state.chain();
+        StateEntry stored = state.get(Space.CHANNEL, Space.CONFIGURATION_KEY);
+        Verdict<ChannelConfig> config;
+        try {
+            config = stored == null
+                    ? ChannelConfig.ofBlock(chain.load(0), provider)
+                    : ChannelConfig.of(
+                            channel, ConfigEnvelope.parseFrom(stored.value()).getConfig(), provider);
+        } catch (InvalidProtocolBufferException e) {
+            throw chain.damaged("the configuration in its state does not parse", e);
+        }
+        if (!config.isAccepted()) {
+            throw chain.damaged("the configuration in its state is refused: " + config.rejection(), null);
+        }
+        return config.value();
     }
 }

@@ -9,9 +9,7 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.GoResults;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.form.UndecidableException;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.ValidatedBlock;
-import dev.grapevine.ledger.update.CommitHash;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.settings.LedgerKeys;
@@ -147,25 +145,12 @@ final class TakenOverBlocks {
         return TxValidationCode.forNumber(Byte.toUnsignedInt(codes.byteAt(index)));
     }
 
-    /** Checks the Go peer's commit hash. It continues the Go peer's previous hash, so that a difference is found in its own block only. */
     private void requireSameWrites(BlockValidator validator, ValidatedBlock own, ValidationResult go) {
-        if (!hasOwnHashes || go.commitHash().isEmpty() || go.commitHash().equals(own.commitHash())) {
-            return;
-        }
-        // With CouchDB, the hash of a change of metadata alone depends on the Go peer's cache.
-        if (settings.database() == StateDatabase.COUCHDB && own.updates().changesOnlyMetadata()) {
-            return;
-        }
-        ByteString previous = results.before(own.block().getHeader())
-                .map(ValidationResult::commitHash)
-                .orElseGet(validator::commitHash);
-        // Even the hash of the first block may have come from another peer.
-        if (previous.isEmpty() && own.number() > 1) {
-            return;
-        }
-        ByteString computed = CommitHash.of(own.codes(), own.updates().asHashedWith(settings.database()), previous);
-        if (!computed.equals(go.commitHash())) {
-            throw new UndecidableException("its writes lead to the commit hash " + Hex.of(computed)
+        Optional<ByteString> computed = hasOwnHashes
+                ? results.comparableHash(own, go, validator.commitHash(), settings.database())
+                : Optional.empty();
+        if (computed.isPresent() && !computed.get().equals(go.commitHash())) {
+            throw new UndecidableException("its writes lead to the commit hash " + Hex.of(computed.get())
                     + ", but the replaced Go peer has stored " + Hex.of(go.commitHash()) + ". Either"
                     + " ledger.state.stateDatabase differs from the Go peer's, or the Go peer's block files are"
                     + " damaged. Otherwise, please report this and join the channel from a later snapshot");

@@ -2,10 +2,7 @@ package dev.grapevine.ledger.commit;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERDICT_DIFFERENCES;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.BlockValidator;
-import dev.grapevine.ledger.ChannelRules;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.ValidationRun;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -24,15 +21,12 @@ import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -48,7 +42,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +60,7 @@ final class Validation {
     private final BlockStore chain;
     private final ValidationSettings settings;
     private final @Nullable PrivateTables privateTables;
+    private final ChannelStores stores;
     private final RocksStateStore state;
     private final ChannelIndexes indexes;
     private final RollbackRecovery recovery;
@@ -96,7 +90,7 @@ final class Validation {
         this.channel = channel;
         this.chain = chain;
         this.settings = settings;
-        ChannelStores stores = ChannelStores.open(channel, chain, settings, meters, clock);
+        this.stores = ChannelStores.open(channel, chain, settings, meters, clock);
         this.state = stores.state();
         this.privateTables = stores.privateTables();
         this.indexes = stores.indexes();
@@ -106,6 +100,9 @@ final class Validation {
         this.beganWithSnapshot = chain.base().height() > 0
                 && chain.get(Table.VERDICTS, Keys.number(0)).isEmpty();
         this.judged = chain.judgedHeight();
+        this.rebuildFrom = chain.get(Table.NOTES, ChainKeys.REBUILD_ORDERED)
+                .map(Keys::number)
+                .orElse(null);
         this.validator = begin();
         this.backlog = new ValidationRun(validator, settings.workers());
         this.recovery = new RollbackRecovery(channel, chain);
@@ -123,25 +120,7 @@ final class Validation {
     }
 
     private BlockValidator begin() {
-        return new BlockValidator(state, settings.database(), new ChannelRules(configuration()));
-    }
-
-    /** The configuration after the last validated block, or the one that the channel begins with. */
-    private ChannelConfig configuration() {
-        StateEntry stored = state.get(Space.CHANNEL, Space.CONFIGURATION_KEY);
-        Verdict<ChannelConfig> config;
-        try {
-            config = stored == null
-                    ? ChannelConfig.ofBlock(chain.load(0), settings.provider())
-                    : ChannelConfig.of(
-                            channel, ConfigEnvelope.parseFrom(stored.value()).getConfig(), settings.provider());
-        } catch (InvalidProtocolBufferException e) {
-            throw chain.damaged("the configuration in its state does not parse", e);
-        }
-        if (!config.isAccepted()) {
-            throw chain.damaged("the configuration in its state is refused: " + config.rejection(), null);
-        }
-        return config.value();
+        return stores.validator(channel, settings);
     }
 
     ChannelIndexes indexes() {
@@ -189,6 +168,7 @@ final class Validation {
      * @param from number of the first block whose verdict is not taken over
      */
     void restart(long from) {
+        Runnable sync = chain.laterSync();
         // The lock keeps a pruning from starting between the check and the order.
         state.exclusively(() -> {
             long first = chain.base().height();
@@ -198,8 +178,11 @@ final class Validation {
                         + ", so its state cannot be rebuilt; leave the channel, move its ledger away, and join"
                         + " again");
             }
+            // The order must survive a stop that comes before the commit thread has time for it.
+            chain.write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.REBUILD_ORDERED, Keys.number(from)));
             rebuildFrom = from;
         });
+        sync.run();
     }
 
     /** The pruning of the channel, with the arguments of {@link Pruner}. */

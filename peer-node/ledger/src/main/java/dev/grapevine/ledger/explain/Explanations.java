@@ -7,6 +7,7 @@ import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.state.Height;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -49,6 +50,13 @@ public record Explanations(Chain chain) {
         return Long.compareUnsigned(place.transaction(), validatedTransactions(place.block())) < 0
                 ? Optional.of(of(positionOf(place), Optional.empty()))
                 : Optional.empty();
+    }
+
+    /** Explains the newest invalid transactions whose reasons are recorded, the newest first. */
+    public List<Explanation> newest(int limit) {
+        return chain.reasons().newest(chain.height(), limit).stream()
+                .map(position -> of(position, Optional.empty()))
+                .toList();
     }
 
     private ReadRefusedException beforeFirstBlock() {

@@ -139,6 +139,11 @@ public final class PrivateTables implements StateParticipant {
         }
     }
 
+    /** Does a step of the search for missing write sets in a ledger that has no upkeep. Returns false if nothing was left to do. */
+    public boolean scanForMissing(CurrentState now) {
+        return new MissingScan(this, () -> now).step();
+    }
+
     /** A change of private data apart from a block. */
     interface Change {
         void add(PrivateBatch batch) throws RocksDBException;

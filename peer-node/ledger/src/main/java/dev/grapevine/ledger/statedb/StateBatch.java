@@ -127,6 +127,7 @@ final class StateBatch {
         for (ByteString user : metadataUsers) {
             batch.delete(open.of(Table.NOTES), StateNotes.metadataUser(user));
         }
+        batch.delete(open.of(Table.NOTES), ChainKeys.REBUILD_ORDERED);
         batch.delete(open.of(Table.NOTES), StateNotes.SAVEPOINT);
         TrustedBlocks.clear(open, batch);
     }

@@ -2,17 +2,22 @@ package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
@@ -31,6 +36,27 @@ final class BlockFiles implements AutoCloseable {
     private final Deque<Path> files;
     private final long from;
     private InputStream current = InputStream.nullInputStream();
+    private @Nullable Path currentFile;
+    private long offset;
+    private @Nullable Bookmark bookmark;
+
+    /** The place of a block's record, after which reading can resume without a search. */
+    record Bookmark(Path file, long start, long end, long number) {
+        /** Whether the record is still there. A rollback of the Go peer cuts its files, and they may grow again with other signatures. */
+        private boolean holds() throws IOException {
+            if (Files.notExists(file) || Files.size(file) < end) {
+                return false;
+            }
+            try (InputStream in = Files.newInputStream(file)) {
+                in.skipNBytes(start);
+                CodedInputStream record = CodedInputStream.newInstance(in, 2 * (Long.BYTES + 2));
+                return record.readRawVarint64() == end - start - record.getTotalBytesRead()
+                        && record.readRawVarint64() == number;
+            } catch (InvalidProtocolBufferException otherBytes) {
+                return false;
+            }
+        }
+    }
 
     private BlockFiles(List<Path> files, long from) {
         this.files = new ArrayDeque<>(files);
@@ -50,6 +76,43 @@ final class BlockFiles implements AutoCloseable {
             first++;
         }
         return new BlockFiles(files.subList(first, files.size()), from);
+    }
+
+    /** The blocks from a number on, which is after the bookmark. Only the files that exist now are read, so each but the last is complete. */
+    static BlockFiles after(Bookmark last, long from) throws IOException {
+        if (!last.holds()) {
+            return open(last.file().resolveSibling("."), from);
+        }
+        List<Path> later = new ArrayList<>();
+        for (Path file = successor(last.file()); Files.exists(file); file = successor(file)) {
+            later.add(file);
+        }
+        BlockFiles blocks = new BlockFiles(later, from);
+        blocks.enter(last.file(), last.end());
+        return blocks;
+    }
+
+    private static Path successor(Path file) {
+        int number = Integer.parseInt(String.valueOf(file.getFileName()).replace("blockfile_", ""));
+        return file.resolveSibling(String.format(Locale.ROOT, "blockfile_%06d", number + 1));
+    }
+
+    private void enter(Path file, long start) throws IOException {
+        current.close();
+        currentFile = file;
+        offset = start;
+        current = new BufferedInputStream(
+                Channels.newInputStream(FileChannel.open(file).position(start)), BUFFER_BYTES);
+    }
+
+    /** The place of the last block that {@link #next} has returned or skipped. */
+    Optional<Bookmark> bookmark() {
+        return Optional.ofNullable(bookmark);
+    }
+
+    /** Whether files are left. After {@link #next} has returned nothing, that means that a record is damaged. */
+    boolean hasMoreFiles() {
+        return !files.isEmpty();
     }
 
     /** One past the number of the last whole block; 0 if there is none. */
@@ -85,6 +148,7 @@ final class BlockFiles implements AutoCloseable {
             CodedInputStream fields = UnsafeByteOperations.unsafeWrap(record).newCodedInput();
             fields.enableAliasing(true);
             long number = fields.readRawVarint64();
+            bookmark = new Bookmark(Objects.requireNonNull(currentFile), offset - sizeInFile(record), offset, number);
             if (number >= from) {
                 return Optional.of(Block.newBuilder()
                         .setHeader(BlockHeader.newBuilder()
@@ -97,6 +161,10 @@ final class BlockFiles implements AutoCloseable {
             }
         }
         return Optional.empty();
+    }
+
+    private static long sizeInFile(byte[] record) {
+        return (long) CodedOutputStream.computeUInt32SizeNoTag(record.length) + record.length;
     }
 
     private static List<ByteString> counted(CodedInputStream fields) throws IOException {
@@ -113,13 +181,13 @@ final class BlockFiles implements AutoCloseable {
             if (files.isEmpty()) {
                 return null;
             }
-            current.close();
-            current = new BufferedInputStream(Files.newInputStream(files.remove()), BUFFER_BYTES);
+            enter(files.remove(), 0);
             firstByte = current.read();
         }
         try {
             int length = CodedInputStream.readRawVarint32(firstByte, current);
             byte[] record = current.readNBytes(Math.max(length, 0));
+            offset += sizeInFile(record);
             return record.length == length ? record : null;
         } catch (InvalidProtocolBufferException cut) {
             return null;

@@ -8,7 +8,7 @@ import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.ledger.state.WorldState;
+import dev.grapevine.ledger.store.StateStore;
 import dev.grapevine.ledger.update.Updates;
 import java.util.Objects;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param block the number of the block that is being validated
  * @param updates the changes of its valid transactions so far
  */
-public record ConflictReasons(long block, WorldState state, Updates updates) {
+public record ConflictReasons(long block, StateStore state, Updates updates) {
     private record Change(Height by, boolean isDeletion) {}
 
     public Reason of(Conflict conflict) {

@@ -13,10 +13,6 @@ public interface WorldState {
     @Nullable
     Height version(Space space, ByteString key);
 
-    /** Returns the last transaction that wrote or deleted a public key, or null if the history has none. */
-    @Nullable
-    Height lastWrite(Space space, ByteString key);
-
     /**
      * The public keys of a chaincode from {@code start} on, in the order of their bytes, up to and without {@code end}, which may be
      * empty for the last. Close it.

@@ -1,8 +1,11 @@
 package dev.grapevine.ledger.store;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.WorldState;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** All that follows from the blocks of a channel. One thread commits; any thread may read the committed state. */
 public interface StateStore extends WorldState, AutoCloseable {
@@ -11,6 +14,10 @@ public interface StateStore extends WorldState, AutoCloseable {
 
     /** Whether any committed block holds a transaction with this id, valid or not. */
     boolean hasTransaction(ByteString id);
+
+    /** Returns the last transaction that wrote or deleted a public key, or null if the history has none. */
+    @Nullable
+    Height lastWrite(Space space, ByteString key);
 
     /** Hashed keys whose time is over with this block, unless they have been written since. */
     List<Expiry> expiring(long block);

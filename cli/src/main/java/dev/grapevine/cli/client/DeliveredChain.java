@@ -1,0 +1,146 @@
+package dev.grapevine.cli.client;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.ledger.shadow.GoPeerBlocks;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.HeaderType;
+import org.hyperledger.fabric.protos.orderer.SeekInfo;
+import org.hyperledger.fabric.protos.peer.DeliverGrpc;
+import org.hyperledger.fabric.protos.peer.DeliverResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Follows a channel through a peer's Deliver service, and reads only a few blocks ahead of its caller. */
+public final class DeliveredChain implements GoPeerBlocks {
+    private static final int AHEAD = 2;
+    private static final Duration AT_TIP = Duration.ofMillis(20);
+
+    /** A connection to an address that has vanished stays silent, so a silent one is replaced. A block that exists must arrive in this time. */
+    private static final Duration SILENCE = Duration.ofMinutes(2);
+
+    private final Supplier<Connection> connections;
+    private final String channel;
+    private @Nullable Call call;
+    private long knownHeight;
+
+    /** @param connections opens a new connection each time, which also picks up renewed certificates */
+    public DeliveredChain(Supplier<Connection> connections, String channel) {
+        this.connections = connections;
+        this.channel = channel;
+    }
+
+    @Override
+    public Optional<Block> read(long number) throws IOException {
+        if (call != null && (call.next != number || System.nanoTime() - call.lastResponse > SILENCE.toNanos())) {
+            close();
+        }
+        try {
+            if (call == null) {
+                call = new Call(connections.get(), channel, number);
+            }
+            Optional<Block> block = call.poll(number < knownHeight ? SILENCE : AT_TIP);
+            if (block.isEmpty() && number < knownHeight) {
+                throw new CommandFailure(
+                        "the peer has not sent block " + number + " within " + SILENCE.toSeconds() + " s");
+            }
+            return block;
+        } catch (CommandFailure e) {
+            close();
+            knownHeight = 0;
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public long height() throws IOException {
+        try (Connection connection = connections.get()) {
+            knownHeight =
+                    BlockClient.ofPeer(connection).newest(channel).getHeader().getNumber() + 1;
+            return knownHeight;
+        } catch (CommandFailure e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (call != null) {
+            call.connection.close();
+            call = null;
+        }
+    }
+
+    private static final class Call extends ClientCall.Listener<DeliverResponse> {
+        private final Connection connection;
+        private final ClientCall<Envelope, DeliverResponse> call;
+
+        /** Each entry gives a block, or throws the reason why the stream has ended. */
+        private final BlockingQueue<Supplier<Block>> responses = new LinkedBlockingQueue<>();
+
+        private long next;
+        private long lastResponse = System.nanoTime();
+
+        Call(Connection connection, String channel, long first) {
+            this.connection = connection;
+            this.next = first;
+            this.call = connection.channel().newCall(DeliverGrpc.getDeliverMethod(), CallOptions.DEFAULT);
+            SeekInfo.Builder seek = SeekInfo.newBuilder().setBehavior(SeekInfo.SeekBehavior.BLOCK_UNTIL_READY);
+            seek.getStartBuilder().getSpecifiedBuilder().setNumber(first);
+            seek.getStopBuilder().getSpecifiedBuilder().setNumber(Long.MAX_VALUE);
+            call.start(this, new Metadata());
+            call.sendMessage(connection.envelope(
+                    HeaderType.DELIVER_SEEK_INFO, channel, seek.build().toByteString()));
+            call.halfClose();
+            call.request(AHEAD);
+        }
+
+        @Override
+        public void onMessage(DeliverResponse response) {
+            responses.add(() -> {
+                if (!response.hasBlock()) {
+                    throw new CommandFailure(
+                            "the request for block " + next + " was answered with " + response.getStatus());
+                }
+                return response.getBlock();
+            });
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+            responses.add(() -> {
+                throw new CommandFailure(
+                        status.isOk() ? "the peer has ended the stream" : connection.explain(status, "--peer"));
+            });
+        }
+
+        Optional<Block> poll(Duration timeout) throws InterruptedIOException {
+            Supplier<Block> response;
+            try {
+                response = responses.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while waiting for a block");
+            }
+            if (response == null) {
+                return Optional.empty();
+            }
+            Block block = response.get();
+            next++;
+            lastResponse = System.nanoTime();
+            call.request(1);
+            return Optional.of(block);
+        }
+    }
+}

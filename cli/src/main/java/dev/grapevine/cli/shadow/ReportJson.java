@@ -1,0 +1,75 @@
+package dev.grapevine.cli.shadow;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.ledger.ConflictsCommand;
+import dev.grapevine.cli.ledger.ExplainCommand;
+import dev.grapevine.ledger.shadow.Differences;
+import dev.grapevine.peer.shadow.ShadowReport;
+import dev.grapevine.proto.shadow.Tally;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.TreeMap;
+
+/** A shadow's report for programs. */
+final class ReportJson {
+    private ReportJson() {}
+
+    static ObjectNode of(ShadowReport report) {
+        ObjectNode json = Json.object()
+                .put("time", report.time().toString())
+                .put("source", report.source())
+                .put("state_database", report.state().getStateDatabase().toLowerCase(Locale.ROOT))
+                .put("different_blocks", report.differentBlocks())
+                .put("cpu_seconds", tenths(report.state().getCpuNanos() / 1e9))
+                .put("peak_memory_bytes", report.state().getPeakMemoryBytes())
+                .put("disk_bytes", report.diskBytes())
+                .put("takeover_seconds", tenths(report.takeoverSeconds()))
+                .put("adoption_seconds", report.differentBlocks() > 0 ? null : tenths(report.adoptionSeconds()));
+        ArrayNode channels = json.putArray("channels");
+        report.channels().forEach(channel -> channels.add(of(channel)));
+        ReportPage.NOT_COMPARED.forEach(json.putArray("not_compared")::add);
+        return json;
+    }
+
+    private static ObjectNode of(ShadowReport.Channel channel) {
+        Tally tally = channel.tally();
+        ObjectNode json = Json.object()
+                .put("channel", channel.name().name())
+                .put("problem", channel.problem().orElse(null))
+                .put("first_block", channel.first())
+                .put("height", channel.height())
+                .put("go_height", channel.goHeight())
+                .put("compared_blocks", tally.getComparedBlocks())
+                .put("compared_transactions", tally.getComparedTransactions())
+                .put("compared_hashes", tally.getComparedHashes())
+                .put("different_blocks", tally.getDifferentBlocks())
+                .put("transactions_per_second", Math.round(channel.transactionsPerSecond()));
+        new TreeMap<>(tally.getCodesMap()).forEach(json.putObject("codes")::put);
+        ArrayNode differences = json.putArray("differences");
+        for (Differences.InBlock block : channel.differences()) {
+            ObjectNode entry = differences
+                    .addObject()
+                    .put("block", block.block())
+                    .put("saved", block.saved().map(Path::toString).orElse(null));
+            block.texts().forEach(entry.putArray("texts")::add);
+        }
+        ArrayNode trusted = json.putArray("trusted");
+        tally.getTrustedList()
+                .forEach(blocks -> trusted.addObject()
+                        .put("reason", blocks.getReason())
+                        .put("blocks", blocks.getBlocks())
+                        .put("transactions", blocks.getTransactions())
+                        .put("first_block", blocks.getFirstBlock())
+                        .put("last_block", blocks.getLastBlock()));
+        json.set("contention", ConflictsCommand.json(channel.contention().toMessage()));
+        ArrayNode invalid = json.putArray("newest_invalid");
+        channel.invalid().forEach(explanation -> invalid.add(ExplainCommand.json(explanation.toMessage())));
+        return json;
+    }
+
+    private static Double tenths(double value) {
+        return Math.round(value * 10) / 10.0;
+    }
+}

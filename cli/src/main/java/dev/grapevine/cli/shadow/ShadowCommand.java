@@ -1,0 +1,197 @@
+package dev.grapevine.cli.shadow;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.Output;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.client.CallerOptions;
+import dev.grapevine.cli.client.DeliveredChain;
+import dev.grapevine.cli.node.Signals;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.shadow.GoPeerBlocks;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.takeover.GoPeerChains;
+import dev.grapevine.peer.shadow.Shadow;
+import dev.grapevine.peer.shadow.ShadowReport;
+import dev.grapevine.peer.shadow.ShadowSettings;
+import dev.grapevine.peer.shadow.ShadowSource;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Follows a Go peer, and reports whether Grapevine validates its chains alike. */
+@Command(
+        name = "shadow",
+        description = {
+            "Follow a Go peer, validate its chains a second time, and report every difference.",
+            "The shadow only reads the Go peer's directory or its Deliver service. It resumes in the same --dir, and keeps"
+                    + " report.txt, report.json and report.html up to date there.",
+            "The exit code is 1 if a block differs, or if a channel cannot be compared."
+        },
+        mixinStandardHelpOptions = true)
+public final class ShadowCommand implements Callable<Integer> {
+    @Option(
+            names = "--dir",
+            required = true,
+            paramLabel = "DIR",
+            description = "The shadow's own directory, for its ledgers and reports.")
+    private Path directory = Path.of("");
+
+    @Option(
+            names = "--peer-dir",
+            paramLabel = "DIR",
+            description = "Read the blocks from this peer.fileSystemPath of a Go peer. It may be mounted read-only.")
+    private @Nullable Path peerDirectory;
+
+    @Option(
+            names = "--peer",
+            paramLabel = "HOST:PORT",
+            description = "Read the blocks from this peer's Deliver service instead, as any reader of the channels.")
+    private @Nullable String peer;
+
+    @Option(
+            names = {"-c", "--channel"},
+            paramLabel = "NAME",
+            description = "A channel to follow. Repeatable. With --peer-dir, the default is all channels.")
+    private List<String> channels = new ArrayList<>();
+
+    @Option(
+            names = "--state-database",
+            paramLabel = "leveldb|couchdb",
+            description = "The Go peer's state database. With --peer-dir, the directory shows it.")
+    private @Nullable StateDatabase database;
+
+    @Option(
+            names = "--snapshot",
+            paramLabel = "DIR",
+            description = "Begin a channel with this snapshot instead of block 0. Repeatable.")
+    private List<Path> snapshots = new ArrayList<>();
+
+    @Option(
+            names = "--read-rate",
+            paramLabel = "MIB",
+            description = "The most mebibytes of blocks to read in a second; 0 for no limit (16).")
+    private int mebibytesPerSecond = 16;
+
+    @Option(
+            names = "--keep-free",
+            paramLabel = "MIB",
+            description = "Stop before the disk has fewer mebibytes free (2048).")
+    private int freeMebibytes = 2048;
+
+    @Option(names = "--once", description = "Stop at the Go peer's present heights, instead of following new blocks.")
+    private boolean once;
+
+    @Mixin
+    private CallerOptions caller = new CallerOptions();
+
+    @Mixin
+    private Output output = new Output();
+
+    @Override
+    public Integer call() {
+        if (mebibytesPerSecond < 0 || freeMebibytes < 0) {
+            throw new WrongUsage("--read-rate and --keep-free must not be negative");
+        }
+        ShadowSource source = source();
+        ShadowSettings settings = new ShadowSettings(
+                database(),
+                caller.mspId(),
+                snapshots,
+                (long) mebibytesPerSecond << 20,
+                (long) freeMebibytes << 20,
+                once);
+        try (Shadow shadow = Shadow.open(directory, source, settings)) {
+            // A signal is the normal end of a shadow that follows. Any other must not exit as if it had compared
+            // everything.
+            if (!once) {
+                Signals.onTermination(shadow::stop);
+            }
+            ShadowReport report = output.following("opening the ledgers", progress -> run(shadow, progress));
+            output.print(ReportJson.of(report), ReportPage.of(report).text().stripTrailing());
+            return report.differentBlocks() > 0 || shadow.hasFailed() ? 1 : 0;
+        } catch (IOException | LedgerException e) {
+            throw new CommandFailure(Printable.reason(e));
+        } catch (UncheckedIOException e) {
+            throw new CommandFailure(Printable.reason(Objects.requireNonNull(e.getCause())));
+        }
+    }
+
+    private ShadowReport run(Shadow shadow, Progress progress) {
+        try {
+            return shadow.run(progress, this::save);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void save(ShadowReport report) throws IOException {
+        Page page = ReportPage.of(report);
+        save("report.txt", page.text());
+        save("report.html", page.html());
+        save("report.json", Json.pretty(ReportJson.of(report)) + "\n");
+    }
+
+    private void save(String name, String content) throws IOException {
+        new DurableFile(directory.resolve(name)).replace(content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Optional<StateDatabase> database() {
+        Optional<StateDatabase> seen =
+                Optional.ofNullable(peerDirectory).flatMap(root -> new GoPeerChains(root).stateDatabase());
+        return Optional.ofNullable(database).or(() -> seen);
+    }
+
+    private ShadowSource source() {
+        for (String channel : channels) {
+            if (!ChannelId.isLegal(channel)) {
+                throw new WrongUsage("'" + channel + "' is not a valid channel name");
+            }
+        }
+        List<ChannelId> selected = channels.stream().map(ChannelId::new).toList();
+        if (peerDirectory != null && peer == null) {
+            GoPeerChains goPeer = new GoPeerChains(peerDirectory);
+            if (!goPeer.exist()) {
+                throw new CommandFailure(
+                        peerDirectory
+                                + " has no ledgersData that this user can read; --peer-dir must be the Go peer's peer.fileSystemPath");
+            }
+            return ShadowSource.ofDirectory(goPeer, selected);
+        }
+        if (peer == null || peerDirectory != null) {
+            throw new WrongUsage("the shadow needs one source; give either --peer-dir or --peer");
+        }
+        if (selected.isEmpty()) {
+            throw new WrongUsage("--peer needs the channels to follow; give --channel");
+        }
+        // A missing identity is a mistake in the command, and no failure to retry.
+        caller.open(peer).close();
+        return new Delivered(peer, selected, caller);
+    }
+
+    private record Delivered(String address, List<ChannelId> channels, CallerOptions caller) implements ShadowSource {
+        @Override
+        public String description() {
+            return "the Deliver service of " + address;
+        }
+
+        @Override
+        public GoPeerBlocks blocks(ChannelId channel) {
+            return new DeliveredChain(() -> caller.open(address), channel.name());
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.grapevine.ledger.shadow;
+
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+
+/**
+ * The blocks of a channel on which the two peers differ. {@code N.txt} has a line for each difference in block N, and {@code N.block} has the
+ * block. Both are written before the block is committed, so a kill loses no difference.
+ */
+public record Differences(Path directory) {
+    /** Only so many blocks are saved, because they are large and tend to show the same cause. */
+    private static final int SAVED_BLOCKS = 100;
+
+    /**
+     * The differences in one block.
+     *
+     * @param saved the file with the block, if it was saved
+     */
+    public record InBlock(long block, List<String> texts, Optional<Path> saved) {}
+
+    /** @param earlier the number of blocks that have differed before */
+    void add(Block block, List<String> texts, long earlier) {
+        long number = block.getHeader().getNumber();
+        try {
+            PrivateFiles.createFolder(directory);
+            if (earlier < SAVED_BLOCKS) {
+                new DurableFile(directory.resolve(number + ".block")).replace(block.toByteArray());
+            }
+            String lines = texts.stream()
+                    .map(text -> Printable.lines(text).replace('\n', ' ') + "\n")
+                    .collect(Collectors.joining());
+            new DurableFile(directory.resolve(number + ".txt")).replace(lines.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Reads the differences of the first blocks that have any. */
+    public List<InBlock> first(int limit) throws IOException {
+        if (Files.notExists(directory)) {
+            return List.of();
+        }
+        long[] numbers;
+        try (Stream<Path> files = Files.list(directory)) {
+            numbers = files.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> name.matches("\\d{1,18}\\.txt"))
+                    .mapToLong(name -> Long.parseLong(name.replace(".txt", "")))
+                    .sorted()
+                    .limit(limit)
+                    .toArray();
+        }
+        List<InBlock> found = new ArrayList<>();
+        for (long number : numbers) {
+            found.add(new InBlock(
+                    number,
+                    Files.readAllLines(directory.resolve(number + ".txt")),
+                    Optional.of(directory.resolve(number + ".block")).filter(Files::exists)));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,208 @@
+package dev.grapevine.peer.shadow;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.GoResults;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.ChannelMarks;
+import dev.grapevine.ledger.shadow.GoPeerBlocks;
+import dev.grapevine.ledger.shadow.ShadowLedger;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.takeover.GoPeerChains;
+import dev.grapevine.node.storage.FolderLock;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.shadow.ShadowState;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a shadow's ledgers those of a peer that takes over from the Go peer, in one step whatever their size. The takeover then copies only
+ * the blocks that the shadow lacks. If the ledgers cannot be adopted, the start fails, because the operator expects a short outage and can still
+ * start the Go peer again.
+ *
+ * @param storage the peer's {@code peer.fileSystemPath}, which was the Go peer's
+ */
+public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase database, MspId organisation) {
+    private static final Logger LOG = LoggerFactory.getLogger(Adoption.class);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
+    private static final String KEY = LedgerKeys.SHADOW_DIR.name();
+
+    private Path target() {
+        return storage.resolve("ledgers");
+    }
+
+    /** Refuses a directory whose adopted ledgers are out of reach, so that a takeover does not begin anew unnoticed. */
+    public static void requireReachable(Path storage) throws IOException {
+        Path ledgers = storage.resolve("ledgers");
+        if (Files.isSymbolicLink(ledgers) && Files.notExists(ledgers)) {
+            throw new IOException(ledgers + " is a link to " + Files.readSymbolicLink(ledgers)
+                    + ", which does not exist; mount the volume that has the ledgers");
+        }
+    }
+
+    /** Adopts the ledgers, unless the peer has some already. The caller holds the locks of both peers. */
+    public void run() throws IOException {
+        if (!isDue()) {
+            if (!shadow.isAdopted() && shadow.state().isPresent()) {
+                LOG.warn("Ignoring the shadow, because this peer has ledgers already: directory={}", shadow.path());
+            }
+            return;
+        }
+        try {
+            checkSettings();
+            // A running shadow stops when it sees the mark, and none starts afterwards.
+            new DurableFile(shadow.adoptionMark()).replace((storage + "\n").getBytes(StandardCharsets.UTF_8));
+            adoptOrUnmark();
+        } catch (IOException | LedgerException e) {
+            throw new IOException(
+                    "the shadow's ledgers cannot be adopted: " + Printable.reason(e)
+                            + ". To take over without them, unset " + KEY,
+                    e);
+        }
+    }
+
+    /** Whether the peer has no ledger yet. */
+    public boolean isDue() throws IOException {
+        if (Files.notExists(target(), LinkOption.NOFOLLOW_LINKS)) {
+            return true;
+        }
+        try (Stream<Path> files = Files.list(target())) {
+            return files.findAny().isEmpty();
+        }
+    }
+
+    /** Checks what can be known while the shadow and the Go peer run. */
+    public void checkSettings() throws IOException {
+        ShadowState state = shadow.requireState();
+        if (!state.getStateDatabase().equals(database.name())) {
+            throw new IOException("the shadow has validated for " + state.getStateDatabase() + ", but this peer's "
+                    + LedgerKeys.STATE_DATABASE.name() + " is " + database);
+        }
+        if (!state.getMspId().isEmpty() && !state.getMspId().equals(organisation.name())) {
+            throw new IOException(
+                    "the shadow has run for " + state.getMspId() + ", but this peer belongs to " + organisation);
+        }
+        if (shadow.isAdopted()
+                && !Files.readString(shadow.adoptionMark()).strip().equals(storage.toString())) {
+            throw new IOException("another peer has adopted them");
+        }
+        if (shadow.ledgerBytes() == 0) {
+            throw new IOException(shadow.path() + " has no ledger that this user can read");
+        }
+    }
+
+    private void adoptOrUnmark() throws IOException {
+        try (FolderLock lock = shadow.lock(STOP_TIMEOUT)) {
+            lock.claim();
+            List<String> adopted = checkLedgers();
+            boolean isMoved = moveOrLink();
+            LOG.info(
+                    "Adopted the shadow's ledgers: directory={} {} heights={}",
+                    shadow.path(),
+                    isMoved ? "moved=true" : "linked=true",
+                    adopted);
+        } catch (IOException | RuntimeException e) {
+            if (isDue()) {
+                Files.deleteIfExists(shadow.adoptionMark());
+            }
+            throw e;
+        }
+    }
+
+    private List<String> checkLedgers() throws IOException {
+        GoPeerChains goPeer = new GoPeerChains(storage);
+        List<String> heights = new ArrayList<>();
+        try (LedgerDirectory ledgers = shadow.openLedgers()) {
+            for (ChannelId channel : ledgers.joined()) {
+                if (!goPeer.channels().contains(channel)) {
+                    throw new IOException("the Go peer in " + storage + " has no channel " + channel
+                            + "; if it has left that channel, delete "
+                            + shadow.ledgers().resolve(channel.name()));
+                }
+                try (BlockStore store = BlockStore.open(channel, ledgers.database(channel));
+                        GoPeerBlocks blocks = goPeer.blocks(channel)) {
+                    check(channel, store, blocks);
+                    heights.add(channel + ":" + store.height());
+                }
+            }
+            for (ChannelId channel : ledgers.joined()) {
+                if (goPeer.isPaused(channel)) {
+                    ledgers.marks().set(channel, ChannelMarks.Mark.PAUSED);
+                } else {
+                    ledgers.marks().clear(channel, ChannelMarks.Mark.PAUSED);
+                }
+            }
+        }
+        return heights;
+    }
+
+    /** The shadow may have followed any peer, so the Go peer's own files must vouch for its chain and its results. */
+    private void check(ChannelId channel, BlockStore store, GoPeerBlocks blocks) throws IOException {
+        if (ShadowLedger.tallyOf(store).getDifferentBlocks() > 0) {
+            throw new IOException(
+                    "the shadow has found differences in channel " + channel + ", which its report lists");
+        }
+        long last = store.height() - 1;
+        if (last < store.base().height()) {
+            // A ledger that is only a snapshot is checked by the next block, if the Go peer has one.
+            Optional<Block> next = blocks.read(last + 1);
+            if (next.isPresent()
+                    && !next.get()
+                            .getHeader()
+                            .getPreviousHash()
+                            .equals(store.base().currentHash())) {
+                throw otherChain(channel);
+            }
+            return;
+        }
+        Block theirs = blocks.read(last)
+                .orElseThrow(() -> new IOException("the shadow has block " + last + " of channel " + channel
+                        + ", which the Go peer lacks; let the Go peer catch up"));
+        ByteString hash = BlockHash.ofHeader(theirs.getHeader());
+        if (!store.numberOf(hash).equals(Optional.of(last))) {
+            throw otherChain(channel);
+        }
+        if (last > 0 && !new GoResults(store).get(last, hash).equals(GoResults.in(theirs))) {
+            throw new IOException("the shadow has followed a peer whose results for block " + last + " of channel "
+                    + channel + " are not this Go peer's");
+        }
+    }
+
+    private static IOException otherChain(ChannelId channel) {
+        return new IOException("the shadow's chain of channel " + channel + " is not the Go peer's");
+    }
+
+    /** Both ways are atomic. A directory cannot be renamed across mounts, even within one file system. */
+    private boolean moveOrLink() throws IOException {
+        Files.deleteIfExists(target());
+        boolean isMoved = true;
+        try {
+            Files.move(shadow.ledgers(), target(), StandardCopyOption.ATOMIC_MOVE);
+        } catch (AtomicMoveNotSupportedException otherMount) {
+            Files.createSymbolicLink(target(), shadow.ledgers().toAbsolutePath());
+            isMoved = false;
+        }
+        ChannelFolders.sync(storage);
+        return isMoved;
+    }
+}

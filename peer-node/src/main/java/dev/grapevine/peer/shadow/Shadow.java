@@ -1,0 +1,323 @@
+package dev.grapevine.peer.shadow;
+
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.audit.Pace;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.rocks.Footprint;
+import dev.grapevine.ledger.shadow.GoPeerBlocks;
+import dev.grapevine.ledger.shadow.ShadowLedger;
+import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.node.storage.FolderLock;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.shadow.ShadowState;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.hyperledger.fabric.protos.common.Block;
+
+/**
+ * Follows a Go peer, and validates its chains a second time. It has no identity as a peer, opens no port, and only reads from its
+ * source. {@link #run} does all work on its caller's thread, apart from the checks of signatures.
+ */
+public final class Shadow implements AutoCloseable {
+    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** A command that asks a stopped shadow's ledgers holds the lock for a moment. */
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ShadowDirectory directory;
+    private final ShadowSource source;
+    private final ShadowSettings settings;
+    private final ShadowState earlier;
+    private final Map<ChannelId, Snapshot> snapshots = new HashMap<>();
+    private final FolderLock lock;
+    private final LedgerDirectory ledgers;
+    private final SignatureProvider provider = SignatureProvider.fastest();
+    private final ExecutorService workers = new ForkJoinPool();
+    private final SortedMap<ChannelId, ShadowedChannel> channels = new TreeMap<>();
+    private volatile boolean isStopping;
+
+    /** Receives the report from time to time. */
+    public interface Reports {
+        void publish(ShadowReport report) throws IOException;
+    }
+
+    private Shadow(ShadowDirectory directory, ShadowSource source, ShadowSettings settings, FolderLock lock)
+            throws IOException {
+        this.directory = directory;
+        this.source = source;
+        this.settings = settings;
+        this.lock = lock;
+        directory.requireNotAdopted();
+        for (Path snapshot : settings.snapshots()) {
+            Snapshot opened = Snapshot.open(snapshot);
+            ChannelId channel = opened.metadata().channel();
+            if (!source.channels().contains(channel)) {
+                throw new IOException(
+                        snapshot + " is a snapshot of channel " + channel + ", which the shadow does not follow");
+            }
+            snapshots.put(channel, opened);
+        }
+        this.earlier = resume(directory, settings);
+        directory.save(earlier);
+        this.ledgers = directory.openLedgers();
+    }
+
+    /** Opens a new directory, or one in which a shadow has run. */
+    public static Shadow open(Path path, ShadowSource source, ShadowSettings settings) throws IOException {
+        ShadowDirectory directory = new ShadowDirectory(path);
+        directory.create();
+        directory.requireNotAdopted();
+        FolderLock lock = directory.lock(LOCK_TIMEOUT);
+        try {
+            return new Shadow(directory, source, settings, lock);
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static ShadowState resume(ShadowDirectory directory, ShadowSettings settings) throws IOException {
+        Optional<String> database = settings.database().map(StateDatabase::name);
+        Optional<String> organisation = settings.organisation().map(MspId::name);
+        ShadowState state =
+                directory.state().filter(any -> directory.ledgerBytes() > 0).orElse(null);
+        if (state == null) {
+            return ShadowState.newBuilder()
+                    .setStateDatabase(
+                            database.orElseThrow(
+                                    () -> new IOException(
+                                            "the Go peer's state database is unknown, and validation depends on it; give --state-database leveldb or couchdb")))
+                    .setMspId(organisation.orElse(""))
+                    .build();
+        }
+        if (!database.orElse(state.getStateDatabase()).equals(state.getStateDatabase())) {
+            throw new IOException("the shadow in " + directory.path() + " has validated for " + state.getStateDatabase()
+                    + ", not for " + database.orElseThrow() + "; name a new directory");
+        }
+        if (!state.getMspId().isEmpty()
+                && !organisation.orElse(state.getMspId()).equals(state.getMspId())) {
+            throw new IOException("the shadow in " + directory.path() + " has run for " + state.getMspId()
+                    + ", not for " + organisation.orElseThrow() + "; name a new directory");
+        }
+        return state;
+    }
+
+    /**
+     * Follows the Go peer until {@link #stop} is called, a peer adopts the ledgers, or nothing is left to do.
+     *
+     * @return the last report, which has been published too
+     * @throws IOException if the shadow's own disk is nearly full or fails
+     */
+    public ShadowReport run(Progress progress, Reports reports) throws IOException {
+        Pace pace = new Pace(settings.bytesPerSecond(), status -> {
+            progress.report(status);
+            if (isStopping) {
+                throw new CancellationException();
+            }
+        });
+        findChannels();
+        if (channels.isEmpty()) {
+            throw new IOException(source.description() + " has no channel");
+        }
+        long nextReport = System.nanoTime() + REPORT_NANOS;
+        boolean hasReachedTip = settings.once();
+        try {
+            while (!isOver()) {
+                requireSpace(reports);
+                long bytes = 0;
+                for (ShadowedChannel channel : channels.values()) {
+                    long read = channel.round();
+                    bytes += read;
+                    ShadowQuestions.answerAll(
+                            directory,
+                            name -> Optional.ofNullable(channels.get(name)).flatMap(ShadowedChannel::chain));
+                    pace.read(
+                            read,
+                            channels.values().stream()
+                                    .map(ShadowedChannel::progress)
+                                    .collect(Collectors.joining("; ")));
+                }
+                boolean isNewAtTip =
+                        !hasReachedTip && channels.values().stream().allMatch(ShadowedChannel::isAtTip);
+                if (isNewAtTip || System.nanoTime() - nextReport >= 0) {
+                    hasReachedTip |= isNewAtTip;
+                    reports.publish(report());
+                    nextReport = System.nanoTime() + REPORT_NANOS;
+                    findChannels();
+                    if (isNewAtTip) {
+                        progress.announce("the shadow has caught up, and follows new blocks until it is stopped");
+                    }
+                }
+                if (bytes == 0 && !isOver()) {
+                    LockSupport.parkNanos(IDLE_NANOS);
+                }
+            }
+        } catch (CancellationException stopped) {
+            // The rounds are complete, and only a pause was cut short.
+        }
+        if (directory.isAdopted()) {
+            progress.announce("a peer adopts the ledgers, so the shadow stops");
+        }
+        ShadowReport last = report();
+        reports.publish(last);
+        return last;
+    }
+
+    private boolean isOver() {
+        return isStopping
+                || directory.isAdopted()
+                || channels.values().stream().allMatch(channel -> channel.isFinished() || channel.hasFailed());
+    }
+
+    /** Makes {@link #run} return after its current round. Any thread may call it. */
+    public void stop() {
+        isStopping = true;
+    }
+
+    /** Whether a channel could not be compared to its end, for a reason other than a stop of either side. */
+    public boolean hasFailed() {
+        return channels.values().stream().anyMatch(ShadowedChannel::hasFailed);
+    }
+
+    private void requireSpace(Reports reports) throws IOException {
+        long free = Footprint.freeBytes(directory.path());
+        if (free < settings.reservedBytes()) {
+            reports.publish(report());
+            throw new IOException("only " + (free >> 20) + " MiB are free in " + directory.path()
+                    + ", and the shadow leaves " + (settings.reservedBytes() >> 20)
+                    + " MiB free for others; make room or lower --keep-free, and start it again");
+        }
+    }
+
+    private void findChannels() throws IOException {
+        for (ChannelId channel : source.channels()) {
+            channels.computeIfAbsent(
+                    channel,
+                    name -> new ShadowedChannel(
+                            name,
+                            source.blocks(name),
+                            directory.differences(name),
+                            blocks -> openLedger(name, blocks),
+                            settings.once()));
+        }
+    }
+
+    private ShadowLedger openLedger(ChannelId channel, GoPeerBlocks blocks) throws IOException {
+        ValidationSettings validation = new ValidationSettings(
+                StateDatabase.valueOf(earlier.getStateDatabase()),
+                provider,
+                workers,
+                earlier.getMspId().isEmpty()
+                        ? null
+                        : new PrivateDataSettings(
+                                new MspId(earlier.getMspId()),
+                                PrivateDataKeys.TRANSIENTSTORE_MAX_BLOCK_RETENTION.defaultValue()));
+        if (!ledgers.contains(channel)) {
+            create(channel, blocks, validation);
+        }
+        return ShadowLedger.open(channel, ledgers.database(channel), validation, directory.differences(channel));
+    }
+
+    private void create(ChannelId channel, GoPeerBlocks blocks, ValidationSettings validation) throws IOException {
+        // This fails with the cause if the Go peer cannot be reached, or lacks the channel.
+        long unused = blocks.height();
+        Optional<Path> offered = snapshots.containsKey(channel) ? Optional.empty() : source.snapshot(channel);
+        Snapshot snapshot = offered.isPresent() ? Snapshot.open(offered.get()) : snapshots.get(channel);
+        try {
+            if (snapshot != null) {
+                ledgers.create(snapshot, validation);
+            } else {
+                ledgers.create(channel, genesis(blocks).toByteString());
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static Block genesis(GoPeerBlocks blocks) throws IOException {
+        try {
+            return blocks.read(0).orElseThrow(() -> new IOException("it has not arrived"));
+        } catch (IOException e) {
+            throw new IOException(
+                    "the genesis block cannot be read: " + Printable.reason(e)
+                            + ". If the Go peer has joined from a snapshot, give a snapshot with --snapshot",
+                    e);
+        }
+    }
+
+    private ShadowReport report() throws IOException {
+        ShadowState state = earlier.toBuilder()
+                .setCpuNanos(earlier.getCpuNanos() + cpuNanos())
+                .setPeakMemoryBytes(Math.max(earlier.getPeakMemoryBytes(), peakMemoryBytes()))
+                .build();
+        directory.save(state);
+        List<ShadowReport.Channel> reports = new ArrayList<>();
+        for (ShadowedChannel channel : channels.values()) {
+            reports.add(channel.report());
+        }
+        return new ShadowReport(
+                Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                source.description(),
+                state,
+                directory.ledgerBytes(),
+                reports);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (lock;
+                ledgers) {
+            for (ShadowedChannel channel : channels.values()) {
+                channel.close();
+            }
+        } finally {
+            workers.shutdownNow();
+        }
+    }
+
+    private static long cpuNanos() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .orElse(Duration.ZERO)
+                .toNanos();
+    }
+
+    /** Returns the peak resident memory, or only the heap where the system does not tell. */
+    private static long peakMemoryBytes() throws IOException {
+        Path status = Path.of("/proc/self/status");
+        Matcher peak = Pattern.compile("VmHWM:\\s*(\\d+) kB")
+                .matcher(Files.exists(status) ? Files.readString(status, StandardCharsets.ISO_8859_1) : "");
+        return peak.find()
+                ? Long.parseLong(peak.group(1)) << 10
+                : Runtime.getRuntime().totalMemory();
+    }
+}

@@ -1,0 +1,108 @@
+package dev.grapevine.peer.shadow;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.shadow.Differences;
+import dev.grapevine.node.storage.FolderFormat;
+import dev.grapevine.node.storage.FolderLock;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.shadow.ShadowState;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The directory of a shadow. {@code ledgers} has the format of a peer's, {@code shadow} has the {@link ShadowState}, and {@code adopted} appears
+ * when a peer takes the ledgers.
+ */
+public record ShadowDirectory(Path path) {
+    /** What a shadow that was killed during its first start may have left, and what an empty volume has. */
+    private static final Set<String> HARMLESS = Set.of("lost+found", "lock", "format", "format.new", "shadow.new");
+
+    Path ledgers() {
+        return path.resolve("ledgers");
+    }
+
+    LedgerDirectory openLedgers() throws IOException {
+        return LedgerDirectory.open(ledgers(), path.resolve("snapshots"), Meters.NONE);
+    }
+
+    Differences differences(ChannelId channel) {
+        return new Differences(path.resolve("differences").resolve(channel.name()));
+    }
+
+    Path questions() {
+        return path.resolve("questions");
+    }
+
+    Path adoptionMark() {
+        return path.resolve("adopted");
+    }
+
+    boolean isAdopted() {
+        return Files.exists(adoptionMark());
+    }
+
+    void requireNotAdopted() throws IOException {
+        if (isAdopted()) {
+            throw new IOException(
+                    "a peer has adopted the ledgers in " + path + ", so no shadow may use that directory again");
+        }
+    }
+
+    /** Creates the directory, and refuses one that has any other use, such as the Go peer's own. */
+    void create() throws IOException {
+        PrivateFiles.createFolder(path);
+        if (state().isEmpty()) {
+            try (Stream<Path> files = Files.list(path)) {
+                if (files.anyMatch(file -> !HARMLESS.contains(String.valueOf(file.getFileName())))) {
+                    throw new IOException(
+                            path + " is not empty, and is not the directory of a shadow; name a new directory");
+                }
+            }
+        }
+    }
+
+    FolderLock lock(Duration timeout) throws IOException {
+        return FolderLock.take(path, FolderFormat.CURRENT, timeout, () -> false);
+    }
+
+    Optional<ShadowState> state() throws IOException {
+        Path file = path.resolve("shadow");
+        try {
+            return Files.isRegularFile(file)
+                    ? Optional.of(ShadowState.parseFrom(Files.readAllBytes(file)))
+                    : Optional.empty();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException(file + " is damaged, or is not a shadow's file", e);
+        }
+    }
+
+    ShadowState requireState() throws IOException {
+        return state().orElseThrow(() -> new IOException(path + " is not the directory of a shadow"));
+    }
+
+    void save(ShadowState state) throws IOException {
+        new DurableFile(path.resolve("shadow")).replace(state.toByteArray());
+    }
+
+    /** Adds up the files of the ledgers, which compactions delete meanwhile. */
+    public long ledgerBytes() {
+        return bytes(ledgers().toFile());
+    }
+
+    private static long bytes(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(ShadowDirectory::bytes).sum();
+    }
+}
