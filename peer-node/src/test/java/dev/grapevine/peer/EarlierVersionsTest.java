@@ -14,6 +14,7 @@ import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.query.QueryExecution;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.storage.FileDataStorage;
@@ -35,6 +36,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.hyperledger.fabric.protos.common.HeaderType;
@@ -108,6 +110,28 @@ class EarlierVersionsTest {
     }
 
     @Test
+    void getTheReasonsForInvalidTransactionsFromARebuild() throws Exception {
+        RecordedNetwork.unpack("releases/26373a78.zip", folder);
+        ChannelId channel = new ChannelId("third");
+        try (resources;
+                GossipPeer peer = GossipPeer.create(options("node", "Org1MSP"), resources, Meters.NONE)) {
+            peer.start().join();
+            Supplier<String> reason = () -> peer.ledger(channel)
+                    .explain(new Height(10, 0))
+                    .join()
+                    .orElseThrow()
+                    .reason();
+            assertThat(peer.block(channel, 10).join().orElseThrow().getData())
+                    .isEqualTo(ordered(channel, 10).getData());
+            assertThat(reason.get()).startsWith("This peer has no record of the reason");
+
+            peer.parts().channels().open().find(channel).orElseThrow().ledger().rebuild(0);
+
+            eventually(() -> assertThat(reason.get()).startsWith("The data of the payload"));
+        }
+    }
+
+    @Test
     void haveWhatIsInNoBlock() throws Exception {
         RecordedNetwork.unpack("releases/260ac256.zip", folder);
         assertThat(new FileDataStorage(folder.resolve("node/data")).loadVotes().getGivenList())
@@ -125,7 +149,7 @@ class EarlierVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"72075693", "0e6a277f", "129d1f18"})
+    @ValueSource(strings = {"72075693", "0e6a277f", "129d1f18", "26373a78"})
     void havePrivateDataAndIndexes(String version) throws Exception {
         RecordedNetwork.unpack("releases/" + version + ".zip", folder);
         PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);

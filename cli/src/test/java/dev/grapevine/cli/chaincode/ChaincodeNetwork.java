@@ -274,9 +274,20 @@ final class ChaincodeNetwork implements AutoCloseable {
         }
 
         CommandRun runAs(Path caller, String command, String... arguments) {
-            List<String> words = new ArrayList<>(List.of(
-                    "chaincode",
-                    command,
+            return commandAs(caller, List.of("chaincode", command), arguments);
+        }
+
+        CommandRun ledger(String command, String... arguments) {
+            return command(List.of("ledger", command), arguments);
+        }
+
+        CommandRun command(List<String> command, String... arguments) {
+            return commandAs(material.user(organisation, "Admin"), command, arguments);
+        }
+
+        private CommandRun commandAs(Path caller, List<String> command, String... arguments) {
+            List<String> words = new ArrayList<>(command);
+            words.addAll(List.of(
                     "-c",
                     CHANNEL.name(),
                     "--peer=" + address,

@@ -4,8 +4,14 @@ import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.GatewayClient;
+import dev.grapevine.ledger.explain.InvalidTransactionLog;
 import dev.grapevine.node.metrics.StatsdReporter;
 import dev.grapevine.node.metrics.StatsdServer;
 import dev.grapevine.node.server.Ports;
@@ -21,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -31,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Chaincodes on running peers, as administrators and clients meet them. What needs no running peer is held to recordings of Go peers. */
 @Tag("system")
@@ -135,6 +143,55 @@ class ChaincodeOnPeersTest {
                         "ledger_transaction_count{chaincode=\"unknown\",channel=\"lab\",transaction_type=\"CONFIG\",validation_code=\"VALID\"} 1",
                         "success=\"true\",type=\"GET_STATE\"}",
                         "chaincode_launch_duration_count{chaincode=\"shop_1.0:");
+    }
+
+    @Test
+    void aConflictIsExplainedAlikeToTheClientInTheLogByTheCommandAndInTheApi() {
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        Logger warnings = (Logger) LoggerFactory.getLogger(InvalidTransactionLog.class);
+        warnings.addAppender(log);
+        try (Connection connection = org1.connect()) {
+            GatewayClient gateway = new GatewayClient(connection, "lab");
+            GatewayClient.Endorsed loser =
+                    gateway.endorse(GatewayClient.Call.of("shop", List.of("get", "\0hot\0")), List.of());
+            GatewayClient.Endorsed winner =
+                    gateway.endorse(GatewayClient.Call.of("shop", List.of("put", "\0hot\0", "1")), List.of());
+            long block = gateway.commit(winner);
+            String reason =
+                    "The transaction read the key \"\\u0000hot\\u0000\" of chaincode shop when it did not exist, but transaction "
+                            + block + ":0 wrote it 1 block earlier. Transaction " + block + ":0 has the ID "
+                            + winner.id() + ".";
+
+            assertThatThrownBy(() -> gateway.commit(loser)).hasMessageEndingWith("MVCC_READ_CONFLICT. " + reason);
+            assertThat(succeed(org1.ledger("explain", loser.id())))
+                    .isEqualTo((block + 1) + ":0 MVCC_READ_CONFLICT " + loser.id() + "\n" + reason);
+            assertThat(succeed(org1.ledger("conflicts"))).contains("chaincode shop", "\\u0000hot\\u0000");
+            assertThat(fail(org1.ledger("explain", "absent"))).contains("has no transaction \"absent\"");
+            assertThat(org1.running
+                            .ledger(ChaincodeNetwork.CHANNEL)
+                            .explain(loser.id())
+                            .join()
+                            .orElseThrow()
+                            .reason())
+                    .isEqualTo(reason);
+            eventually(() -> assertThat(log.list)
+                    .anyMatch(line -> line.getFormattedMessage().endsWith("reason=" + reason)));
+        } finally {
+            warnings.detachAppender(log);
+        }
+        network.settle();
+    }
+
+    @Test
+    void aShadowFollowsTheDeliverServiceOfAPeer(@TempDir Path shadow) {
+        CommandRun run = org1.command(
+                List.of("shadow"), "--dir=" + shadow, "--state-database=leveldb", "--once", "--keep-free=0", "--json");
+
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+        assertThat(run.json().path("channels").path(0).path("compared_hashes").asLong())
+                .isEqualTo(org1.running.ledger(ChaincodeNetwork.CHANNEL).height() - 1);
     }
 
     @Test

@@ -69,7 +69,8 @@ public record JudgedChain(List<Case> cases) {
     }
 
     /**
-     * Validates the chain, and describes the first case whose codes, commit hash or snapshot differ from the Go peer's.
+     * Validates the chain, and describes the first case whose codes, commit hash or snapshot differ from the Go peer's, or that
+     * has a wrong reason for an invalid transaction.
      *
      * @param scratch an empty directory for the snapshots
      */
@@ -79,12 +80,13 @@ public record JudgedChain(List<Case> cases) {
                 .channel();
         try (RocksStateStore store = RocksStateStore.temporary(channel)) {
             Replay replay = new Replay(store, database, SignatureProvider.fastest(), Runnable::run);
+            ReasonCheck reasons = new ReasonCheck();
             for (Case each : cases) {
                 List<String> differences = new ArrayList<>();
-                replay.run(
-                        List.of(each.block()).iterator(),
-                        own -> differences.addAll(
-                                ClaimedVerdict.of(each.block()).differences(own)));
+                replay.run(List.of(each.block()).iterator(), own -> {
+                    differences.addAll(ClaimedVerdict.of(each.block()).differences(own));
+                    differences.addAll(reasons.faults(own));
+                });
                 if (!each.snapshot().isEmpty()
                         && !each.snapshot().equals(replay.snapshot(Files.createTempDirectory(scratch, "snapshot")))) {
                     differences.add("the snapshot differs");

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -94,8 +95,9 @@ public final class RecordedChain {
         Replay replay =
                 new Replay(store, StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
         List<String> differences = new ArrayList<>();
-        Consumer<ValidatedBlock> compare = block -> ClaimedVerdict.of(block.block())
-                .differences(block)
+        ReasonCheck reasons = new ReasonCheck();
+        Consumer<ValidatedBlock> compare = block -> Stream.concat(
+                        ClaimedVerdict.of(block.block()).differences(block).stream(), reasons.faults(block).stream())
                 .forEach(difference -> differences.add("block " + block.number() + ": " + difference));
         List<Block> blocks = blocks();
         try {

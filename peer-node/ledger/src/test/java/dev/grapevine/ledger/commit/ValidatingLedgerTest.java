@@ -8,6 +8,7 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.TestChain;
@@ -26,6 +27,7 @@ import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -140,6 +142,28 @@ class ValidatingLedgerTest {
         assertThat(validated)
                 .extracting(ValidatedBlock::number)
                 .containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L);
+    }
+
+    @Test
+    void aRebuildThatWasOrderedJustBeforeAStopRunsAfterIt() throws Exception {
+        open(SETTINGS);
+        append(RECORDED.subList(1, 5));
+        ledger.close();
+        try (BlockStore store = BlockStore.open(RecordedChain.CHANNEL, directory.database(RecordedChain.CHANNEL))) {
+            Validation withoutCommitter =
+                    new Validation(RecordedChain.CHANNEL, store, SETTINGS, Meters.NONE, Instant::now, blocks -> {});
+            withoutCommitter.restart(0);
+            withoutCommitter.indexes().close();
+        }
+
+        for (boolean isDue : List.of(true, false)) {
+            try (BlockStore store = BlockStore.open(RecordedChain.CHANNEL, directory.database(RecordedChain.CHANNEL));
+                    OfflineValidation next = new OfflineValidation(RecordedChain.CHANNEL, store, SETTINGS)) {
+                List<String> steps = new ArrayList<>();
+                next.run(steps::add);
+                assertThat(steps).hasSize(isDue ? 5 : 0);
+            }
+        }
     }
 
     @Test

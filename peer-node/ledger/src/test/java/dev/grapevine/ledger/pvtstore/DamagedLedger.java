@@ -79,6 +79,7 @@ record DamagedLedger(Path data) {
             channel.write("short", set("young", "expires later"));
             channel.push("pending", "ours", set("pending", "acknowledged").toByteString());
             channel.chain.write((open, batch) -> batch.put(open.of(Table.GO_RESULTS), Keys.number(0), new byte[1]));
+            channel.chain.write((open, batch) -> batch.put(open.of(Table.REASONS), new byte[12], new byte[0]));
             channel.chain.sync();
             channel.chain.run(RocksTables::flush);
         }

@@ -56,7 +56,8 @@ public final class GrapevineNode extends LabPeer {
         launch(program("node", "start"));
     }
 
-    private static List<String> program(String... arguments) {
+    /** Returns the words that run a {@code grapevine} command. */
+    public static List<String> program(String... arguments) {
         Stream<String> program = PROGRAM.isEmpty()
                 ? Stream.of(
                         ProcessHandle.current().info().command().orElse("java"),

@@ -1,0 +1,254 @@
+package dev.grapevine.cli.shadow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.CommandRun;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.Replay;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.store.MemoryStateStore;
+import dev.grapevine.ledger.takeover.GoBlockFile;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.proto.Sha256;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A shadow reads the directory of a Go peer that has the recorded chain. */
+@Tag("slow")
+class ShadowCommandTest {
+    private static final String CHANNEL = RecordedChain.CHANNEL.name();
+    private static final List<Block> FIRST = RecordedChain.blocks().subList(0, 60);
+
+    @TempDir
+    private Path root;
+
+    private Path goPeer() {
+        return root.resolve("go");
+    }
+
+    private Path shadow() {
+        return root.resolve("shadow");
+    }
+
+    private GoBlockFile store(List<Block> blocks) throws IOException {
+        Files.createDirectories(goPeer().resolve("ledgersData/stateLeveldb"));
+        GoBlockFile file = new GoBlockFile(goPeer(), CHANNEL, blocks.get(0));
+        for (Block block : blocks.subList(1, blocks.size())) {
+            file.write(block);
+        }
+        return file;
+    }
+
+    private CommandRun run(String... more) {
+        return CommandRun.of(Stream.concat(
+                        Stream.of(
+                                "shadow",
+                                "--dir=" + shadow(),
+                                "--peer-dir=" + goPeer(),
+                                "--once",
+                                "--read-rate=0",
+                                "--keep-free=0"),
+                        Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    private static JsonNode channel(CommandRun run) {
+        return run.json().path("channels").path(0);
+    }
+
+    private static long transactions(List<Block> blocks) {
+        return blocks.stream()
+                .skip(1)
+                .mapToLong(block -> block.getData().getDataCount())
+                .sum();
+    }
+
+    private static List<Block> withMetadata(int number, BlockMetadataIndex slot, UnaryOperator<ByteString> change) {
+        List<Block> blocks = new ArrayList<>(FIRST);
+        Block.Builder block = blocks.get(number).toBuilder();
+        block.getMetadataBuilder()
+                .setMetadata(slot.getNumber(), change.apply(block.getMetadata().getMetadata(slot.getNumber())));
+        blocks.set(number, block.build());
+        return blocks;
+    }
+
+    private static Height firstWith(TxValidationCode code) {
+        return FIRST.stream()
+                .flatMap(block -> IntStream.range(0, block.getData().getDataCount())
+                        .filter(index -> ClaimedVerdict.of(block).codes().byteAt(index) == code.getNumber())
+                        .mapToObj(index -> new Height(block.getHeader().getNumber(), index)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void resumesAndReportsInThreeFormsAndExplains() throws IOException {
+        GoBlockFile file = store(FIRST.subList(0, 20));
+        assertThat(run().out()).contains("There is no difference in 19 blocks", "Endorsement was not compared");
+        for (Block block : FIRST.subList(20, FIRST.size())) {
+            file.write(block);
+        }
+
+        CommandRun run = run("--json");
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(channel(run).path("compared_blocks").asLong()).isEqualTo(59);
+        assertThat(channel(run).path("compared_hashes").asLong()).isEqualTo(59);
+        assertThat(channel(run).path("compared_transactions").asLong()).isEqualTo(transactions(FIRST));
+        assertThat(channel(run).path("contention").path("keys")).isNotEmpty();
+        assertThat(List.of("report.txt", "report.html"))
+                .allSatisfy(name ->
+                        assertThat(shadow().resolve(name)).content().contains("There is no difference in 59 blocks"));
+        assertThat(new ObjectMapper().readTree(shadow().resolve("report.json").toFile()))
+                .isEqualTo(run.json());
+        assertThat(CommandRun.of(
+                                "ledger",
+                                "explain",
+                                "--shadow=" + shadow(),
+                                "-c",
+                                CHANNEL,
+                                firstWith(TxValidationCode.MVCC_READ_CONFLICT).toString())
+                        .out())
+                .contains("MVCC_READ_CONFLICT", "The transaction read the key");
+    }
+
+    @Test
+    void aPlantedCodeIsReportedWithItsBlockInEveryLaterRun() throws IOException {
+        Height conflict = firstWith(TxValidationCode.MVCC_READ_CONFLICT);
+        List<Block> planted = withMetadata((int) conflict.block(), BlockMetadataIndex.TRANSACTIONS_FILTER, codes -> {
+            byte[] changed = codes.toByteArray();
+            changed[(int) conflict.transaction()] = TxValidationCode.BAD_RWSET_VALUE;
+            return ByteString.copyFrom(changed);
+        });
+        store(planted);
+
+        for (CommandRun run : List.of(run("--json"), run("--json"))) {
+            JsonNode difference = channel(run).path("differences").path(0);
+            assertThat(run.exitCode()).isEqualTo(1);
+            assertThat(channel(run).path("height").asLong()).isEqualTo(60);
+            assertThat(channel(run).path("different_blocks").asLong()).isEqualTo(1);
+            assertThat(difference.path("texts").path(0).asText())
+                    .contains(
+                            "Transaction " + conflict,
+                            "BAD_RWSET on the Go peer, and MVCC_READ_CONFLICT on Grapevine",
+                            "read the key");
+            assertThat(Block.parseFrom(
+                            Files.readAllBytes(Path.of(difference.path("saved").asText()))))
+                    .isEqualTo(planted.get((int) conflict.block()));
+        }
+    }
+
+    @Test
+    void otherWritesShowInTheCommitHash() throws IOException {
+        store(withMetadata(
+                        9,
+                        BlockMetadataIndex.COMMIT_HASH,
+                        hash -> hash.substring(0, 2).concat(Sha256.of(hash)))
+                .subList(0, 10));
+
+        CommandRun run = run();
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.out()).contains("Block 9 differs", "The commit hash is");
+    }
+
+    @Test
+    void aBlockWithoutTheOrderersSignatureIsADifference() throws IOException {
+        store(withMetadata(5, BlockMetadataIndex.SIGNATURES, signatures -> ByteString.EMPTY)
+                .subList(0, 10));
+
+        assertThat(run().out()).contains("differs from the Go peer in 1 block", "refuses the orderers' signatures");
+    }
+
+    @Test
+    void blocksOfFabric1AreTakenOnTrustAndSaidToBe() {
+        RecordedNetwork.unpack("go-peer/v2.5.16-upgraded.zip", goPeer());
+
+        CommandRun run = run("--json", "--state-database=leveldb");
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(channel(run).path("trusted").path(0).path("reason").asText()).contains("older than V2_0");
+        assertThat(channel(run).path("trusted").path(0).path("first_block").asLong())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void beginsWithASnapshot() throws IOException {
+        Path snapshot = root.resolve("snapshot");
+        Replay replay =
+                new Replay(new MemoryStateStore(), StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run);
+        replay.run(FIRST.subList(0, 10).iterator(), block -> {});
+        replay.snapshot(Files.createDirectories(snapshot));
+        store(FIRST.subList(10, 20));
+        assertThat(run().out()).contains("cannot follow this channel", "--snapshot");
+
+        CommandRun run = run("--snapshot=" + snapshot);
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.out()).contains("no difference in 10 blocks", "The state before block 10 was taken on trust");
+    }
+
+    @Test
+    void aDamagedBlockAndAnotherChainAreFailuresAndNoAgreement() throws IOException {
+        Block.Builder damaged = FIRST.get(5).toBuilder();
+        damaged.getDataBuilder().setData(0, ByteString.copyFromUtf8("other"));
+        store(FIRST.subList(0, 5)).write(damaged.build());
+        CommandRun ofDamaged = run();
+        PrivateFiles.deleteTree(goPeer());
+        store(List.of(HandmadeChannel.genesisOf(RecordedChain.CHANNEL)));
+        CommandRun ofOther = run();
+
+        assertThat(List.of(ofDamaged.exitCode(), ofOther.exitCode())).containsOnly(1);
+        assertThat(ofDamaged.out()).contains("no difference in 4 blocks", "block 5 is damaged");
+        assertThat(ofOther.out()).contains("is not the one that the shadow has followed");
+    }
+
+    @Test
+    void refusesWhatCouldHarmTheGoPeerOrMisleadItsOperator() throws IOException {
+        store(FIRST.subList(0, 3));
+        String source = "--peer-dir=" + goPeer();
+
+        assertThat(CommandRun.of("shadow", "--dir=" + goPeer(), source).err()).contains("is not empty");
+        assertThat(goPeer().toFile().list()).containsExactly("ledgersData");
+        assertThat(CommandRun.of("shadow", "--dir=" + shadow(), source, "--keep-free=2000000000")
+                        .err())
+                .contains("MiB are free");
+        assertThat(run("--msp-id=Org1MSP").exitCode()).isZero();
+        assertThat(run("--state-database=couchdb").err()).contains("has validated for LEVELDB");
+        assertThat(run("--msp-id=Org2MSP").err()).contains("has run for Org1MSP");
+        assertThat(run("-c", "absent").out()).contains("has no channel absent");
+        assertThat(CommandRun.of("shadow", "--dir=" + shadow()).exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void thePageEscapesClientText() {
+        Page page = new Page("title");
+        page.paragraph("<script>\u001b");
+        page.table(List.of(List.of("key"), List.of("</td><img src=x>")));
+
+        assertThat(page.html())
+                .contains("&lt;script&gt;\\u001b", "&lt;/td&gt;&lt;img")
+                .doesNotContain("<script", "<img");
+        assertThat(page.text()).doesNotContain("\u001b");
+    }
+}

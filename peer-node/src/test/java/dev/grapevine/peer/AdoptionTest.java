@@ -1,0 +1,210 @@
+package dev.grapevine.peer;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.definition.DefinitionKeys;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.takeover.GoPeerChains;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.peer.shadow.Shadow;
+import dev.grapevine.peer.shadow.ShadowQuestions;
+import dev.grapevine.peer.shadow.ShadowReport;
+import dev.grapevine.peer.shadow.ShadowSettings;
+import dev.grapevine.peer.shadow.ShadowSource;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.proto.admin.BackupRequest;
+import dev.grapevine.proto.shadow.Question;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
+
+/** A peer that takes over a Go peer's directory adopts the ledgers of its shadow. */
+@Tag("system")
+class AdoptionTest {
+    private static final ChannelId LAB = new ChannelId("lab");
+    private static final MspId ORG1 = new MspId("Org1MSP");
+
+    @TempDir
+    private Path root;
+
+    @AutoClose
+    private final NodeResources resources = NodeResources.create(1, 2);
+
+    @BeforeEach
+    void unpack() {
+        RecordedNetwork.unpack("go-peer/crypto.zip", root);
+        RecordedNetwork.unpack("go-peer/v3.1.5.zip", data());
+    }
+
+    private Path data() {
+        return root.resolve("data");
+    }
+
+    private Path blockFile() {
+        return data().resolve("ledgersData/chains/chains/lab/blockfile_000000");
+    }
+
+    private Shadow open(Path directory, boolean once) throws IOException {
+        return Shadow.open(
+                directory,
+                ShadowSource.ofDirectory(new GoPeerChains(data()), List.of(LAB)),
+                new ShadowSettings(Optional.of(StateDatabase.LEVELDB), Optional.of(ORG1), List.of(), 0, 0, once));
+    }
+
+    private Path shadowOnce(Path directory) throws IOException {
+        try (Shadow shadow = open(directory, true)) {
+            shadow.run(Progress.NONE, report -> {});
+        }
+        return directory;
+    }
+
+    private PeerOptions options(Path shadow) throws IOException {
+        Path msp = root.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp");
+        return PeerOptions.embedded(msp, ORG1, TestNetwork.freeAddress(), data())
+                .with("ledger.takeover.shadowDir", shadow.toString());
+    }
+
+    private GossipPeer start(PeerOptions options) throws IOException {
+        GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE);
+        peer.start().join();
+        return peer;
+    }
+
+    /** The ledger is the shadow's, has the remaining blocks, and has the Go peer's chaincode approvals, which are private data. */
+    private void assertAdopted(GossipPeer peer) {
+        RocksLedger ledger =
+                peer.parts().channels().open().find(LAB).orElseThrow().ledger();
+        Space approvals =
+                new Space(ByteString.copyFromUtf8("_lifecycle"), ByteString.copyFromUtf8("_implicit_org_Org1MSP"));
+        ChannelPrivateData privateData = ledger.privateData().orElseThrow();
+        eventually(() -> {
+            assertThat(ledger.validatedHeight()).isEqualTo(31);
+            assertThat(privateData.value(approvals, DefinitionKeys.packageId("prog#1")))
+                    .isPresent();
+            assertThat(privateData.missingCounts()).isEmpty();
+        });
+        assertThat(RecordedNetwork.bytes(blockFile())
+                        .endsWith(ledger.state().savepoint().commitHash()))
+                .isTrue();
+        assertThat(peer.channels()).containsExactly(LAB, new ChannelId("other"));
+    }
+
+    @Test
+    void aRunningShadowAnswersQuestionsAndStopsForThePeer() throws Exception {
+        Path directory = root.resolve("shadow");
+        byte[] whole = Files.readAllBytes(blockFile());
+        Files.write(blockFile(), Arrays.copyOf(whole, whole.length / 2));
+        CompletableFuture<ShadowReport> atTip = new CompletableFuture<>();
+        FutureTask<ShadowReport> following = new FutureTask<>(() -> {
+            try (Shadow shadow = open(directory, false)) {
+                return shadow.run(Progress.NONE, atTip::complete);
+            }
+        });
+        new Thread(following).start();
+        assertThat(atTip.get(1, TimeUnit.MINUTES).channels().get(0).height()).isBetween(2L, 29L);
+        Files.write(blockFile(), Arrays.copyOfRange(whole, whole.length / 2, whole.length), StandardOpenOption.APPEND);
+        Question last =
+                Question.newBuilder().setChannel("lab").setExplain("30:0").build();
+        eventually(
+                () -> assertThatCode(() -> ShadowQuestions.ask(directory, last)).doesNotThrowAnyException());
+
+        try (GossipPeer peer = start(options(directory))) {
+            assertThat(following
+                            .get(1, TimeUnit.MINUTES)
+                            .channels()
+                            .get(0)
+                            .tally()
+                            .getComparedBlocks())
+                    .isEqualTo(30);
+            assertThat(directory.resolve("ledgers")).doesNotExist();
+            assertAdopted(peer);
+        }
+
+        assertThatThrownBy(() -> open(directory, true)).hasMessageContaining("has adopted the ledgers");
+    }
+
+    @Test
+    void ledgersOnAnotherMountAreLinkedAndNeverSilentlyReplaced(@TempDir(factory = InMemory.class) Path volume)
+            throws Exception {
+        assumeFalse(Files.getFileStore(volume).equals(Files.getFileStore(root)), "needs a second file system");
+        byte[] whole = Files.readAllBytes(blockFile());
+        Files.write(blockFile(), Arrays.copyOf(whole, whole.length / 2));
+        Path directory = shadowOnce(volume.resolve("shadow"));
+        Files.write(blockFile(), whole);
+
+        try (GossipPeer peer = start(options(directory))) {
+            assertThat(data().resolve("ledgers")).isSymbolicLink();
+            assertAdopted(peer);
+            peer.admin()
+                    .backup(BackupRequest.getDefaultInstance(), Progress.NONE)
+                    .join();
+        }
+        StoppedPeer.restore(data().resolve("backups"), 1, root.resolve("restored"), Progress.NONE);
+        assertThat(root.resolve("restored/ledgers/lab/chain")).isNotEmptyDirectory();
+
+        Files.move(directory, volume.resolve("unmounted"));
+        assertThatThrownBy(() -> start(options(directory))).hasMessageContaining("mount the volume");
+    }
+
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context) throws IOException {
+            Path memory = Path.of("/dev/shm");
+            return Files.isWritable(memory)
+                    ? Files.createTempDirectory(memory, "shadow")
+                    : Files.createTempDirectory("shadow");
+        }
+    }
+
+    @Test
+    void aShadowThatDoesNotFitFailsTheStartAndStaysUsable() throws Exception {
+        Path directory = shadowOnce(root.resolve("shadow"));
+        byte[] whole = Files.readAllBytes(blockFile());
+
+        assertRefused(options(directory).withStateDatabase(StateDatabase.COUCHDB), "has validated for LEVELDB");
+        assertRefused(options(root.resolve("absent")), "is not the directory of a shadow");
+        Files.write(blockFile(), Arrays.copyOf(whole, whole.length - 1));
+        assertRefused(options(directory), "has block 30 of channel lab, which the Go peer lacks");
+        whole[whole.length - 1]++;
+        Files.write(blockFile(), whole);
+        assertRefused(options(directory), "results for block 30 of channel lab are not this Go peer's");
+        assertRefused(options(shadowOnce(root.resolve("second"))), "has found differences in channel lab");
+
+        assertThat(directory.resolve("adopted")).doesNotExist();
+        assertThat(directory.resolve("ledgers/lab")).isDirectory();
+    }
+
+    private void assertRefused(PeerOptions options, String reason) {
+        assertThatThrownBy(() -> start(options))
+                .hasMessageContaining(reason)
+                .hasMessageContaining("unset ledger.takeover.shadowDir");
+        assertThat(data().resolve("ledgers")).doesNotExist();
+    }
+}
