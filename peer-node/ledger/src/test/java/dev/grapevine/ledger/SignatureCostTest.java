@@ -36,7 +36,7 @@ class SignatureCostTest {
         ChannelRules rules = RULES;
         int keys = TabledRules.PROVIDER.keys.get();
 
-        assertThat(TabledRules.examine(rules, List.of(forged)).get(0).fault())
+        assertThat(TabledRules.examine(rules, List.of(forged)).get(0).fault().code())
                 .isEqualTo(TxValidationCode.BAD_CREATOR_SIGNATURE);
         assertThat(TabledRules.PROVIDER.keys).hasValue(keys);
     }
