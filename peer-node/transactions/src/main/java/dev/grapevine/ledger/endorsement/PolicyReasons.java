@@ -27,7 +27,11 @@ public record PolicyReasons(EndorsementPolicies policies, Signatures signatures)
     private static final int MAX_POLICY_BYTES = 16 << 10;
     private static final int MAX_ENDORSEMENTS = 10;
 
-    /** @param endorsers the signers whose endorsements are good */
+    /**
+     * Describes a policy that the endorsements do not satisfy.
+     *
+     * @param endorsers the signers whose endorsements are good
+     */
     public Reason of(UnmetPolicy unmet, List<SignedData> endorsements, List<Signer> endorsers) {
         if (unmet instanceof UnmetPolicy.Changed changed) {
             return new Reason(
