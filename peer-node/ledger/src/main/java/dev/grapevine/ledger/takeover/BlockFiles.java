@@ -148,7 +148,8 @@ final class BlockFiles implements AutoCloseable {
             CodedInputStream fields = UnsafeByteOperations.unsafeWrap(record).newCodedInput();
             fields.enableAliasing(true);
             long number = fields.readRawVarint64();
-            bookmark = new Bookmark(Objects.requireNonNull(currentFile), offset - sizeInFile(record), offset, number);
+            bookmark = new Bookmark(
+                    Objects.requireNonNull(currentFile), offset - sizeInFile(record.length), offset, number);
             if (number >= from) {
                 return Optional.of(Block.newBuilder()
                         .setHeader(BlockHeader.newBuilder()
@@ -163,8 +164,8 @@ final class BlockFiles implements AutoCloseable {
         return Optional.empty();
     }
 
-    private static long sizeInFile(byte[] record) {
-        return (long) CodedOutputStream.computeUInt32SizeNoTag(record.length) + record.length;
+    private static long sizeInFile(int length) {
+        return (long) CodedOutputStream.computeUInt32SizeNoTag(length) + length;
     }
 
     private static List<ByteString> counted(CodedInputStream fields) throws IOException {
@@ -186,12 +187,27 @@ final class BlockFiles implements AutoCloseable {
         }
         try {
             int length = CodedInputStream.readRawVarint32(firstByte, current);
-            byte[] record = current.readNBytes(Math.max(length, 0));
-            offset += sizeInFile(record);
-            return record.length == length ? record : null;
+            // A length may be damaged, or belong to a block that is still being written.
+            boolean isBeyondEnd = length > BUFFER_BYTES
+                    && offset + sizeInFile(length) > Files.size(Objects.requireNonNull(currentFile));
+            return length < 0 || isBeyondEnd ? null : readRecord(length);
         } catch (InvalidProtocolBufferException cut) {
             return null;
         }
+    }
+
+    /** Reads in pieces, because a file channel needs a direct buffer of each piece's size. */
+    private byte @Nullable [] readRecord(int length) throws IOException {
+        byte[] record = new byte[length];
+        for (int filled = 0; filled < length; ) {
+            int read = current.read(record, filled, Math.min(BUFFER_BYTES, length - filled));
+            if (read < 0) {
+                return null;
+            }
+            filled += read;
+        }
+        offset += sizeInFile(length);
+        return record;
     }
 
     @Override

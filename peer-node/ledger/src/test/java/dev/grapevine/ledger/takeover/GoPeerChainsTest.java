@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import com.sun.management.ThreadMXBean;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.shadow.BrokenChainException;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.Envelope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,25 @@ class GoPeerChainsTest {
         Path other = root.resolve("other" + file);
         new GoBlockFile(other, CHANNEL.name(), block);
         Files.move(other.resolve(root.relativize(file(0))), file(file));
+    }
+
+    @Test
+    void aLargeBlockTakesItsSizeOnceAndNothingWhileItIsHalfWritten() throws IOException {
+        int size = 8 << 20;
+        assertThat(blocks.read(1)).isPresent();
+        writer.append(List.of(Envelope.newBuilder()
+                .setPayload(ByteString.copyFrom(new byte[size]))
+                .build()));
+        ThreadMXBean memory = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+        long start = memory.getCurrentThreadAllocatedBytes();
+        assertThat(blocks.read(2)).isPresent();
+        long whole = memory.getCurrentThreadAllocatedBytes();
+        cut(Files.size(file(0)) - 1);
+        assertThat(blocks.read(2)).isEmpty();
+
+        assertThat(whole - start).isLessThan(size * 3L / 2);
+        assertThat(memory.getCurrentThreadAllocatedBytes() - whole).isLessThan(size / 2);
     }
 
     @Test
