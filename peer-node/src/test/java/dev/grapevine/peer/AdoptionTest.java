@@ -7,11 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.Replay;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.store.MemoryStateStore;
 import dev.grapevine.ledger.takeover.GoPeerChains;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.shadow.Shadow;
@@ -30,12 +34,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -171,6 +177,46 @@ class AdoptionTest {
 
         Files.move(directory, volume.resolve("unmounted"));
         assertThatThrownBy(() -> start(options(directory))).hasMessageContaining("mount the volume");
+    }
+
+    /** In containers, all peers have the same {@code peer.fileSystemPath}. */
+    @Test
+    void aSecondPeerWithTheSamePathDoesNotShareLinkedLedgers(@TempDir(factory = InMemory.class) Path volume)
+            throws Exception {
+        assumeFalse(Files.getFileStore(volume).equals(Files.getFileStore(root)), "needs a second file system");
+        Path directory = shadowOnce(volume.resolve("shadow"));
+        start(options(directory)).close();
+        Files.move(data(), root.resolve("first"));
+        RecordedNetwork.unpack("go-peer/v3.1.5.zip", data());
+
+        assertRefused(options(directory), "another peer has adopted them");
+
+        assertThatThrownBy(() -> open(directory, true)).hasMessageContaining("has adopted the ledgers");
+    }
+
+    @Test
+    void aShadowThatBeganWithASnapshotDoesNotReplaceAWholeChain() throws Exception {
+        Replay replay =
+                new Replay(new MemoryStateStore(), StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run);
+        List<Block> first = new ArrayList<>();
+        try (GoPeerBlocks blocks = new GoPeerChains(data()).blocks(LAB)) {
+            while (first.size() < 10) {
+                first.add(blocks.read(first.size()).orElseThrow());
+            }
+        }
+        replay.run(first.iterator(), block -> {});
+        Path snapshot = Files.createDirectory(root.resolve("snapshot"));
+        replay.snapshot(snapshot);
+        Path directory = root.resolve("shadow");
+        try (Shadow shadow = Shadow.open(
+                directory,
+                ShadowSource.ofDirectory(new GoPeerChains(data()), List.of(LAB)),
+                new ShadowSettings(
+                        Optional.of(StateDatabase.LEVELDB), Optional.of(ORG1), List.of(snapshot), 0, 0, true))) {
+            shadow.run(Progress.NONE, report -> {});
+        }
+
+        assertRefused(options(directory), "would lose the blocks before 10");
     }
 
     static final class InMemory implements TempDirFactory {

@@ -119,7 +119,8 @@ final class ReportPage {
         page.paragraph(
                 (channel.first() == 0
                                 ? "The genesis block was taken on trust, as every peer takes it."
-                                : "The state before block " + channel.first() + " was taken on trust from a snapshot.")
+                                : "The state before block " + channel.first() + " was taken on trust from a snapshot."
+                                        + " A takeover cannot adopt this shadow if the Go peer has the whole chain.")
                         + (tally.getTrustedCount() == 0
                                 ? ""
                                 : " The Go peer's validation codes were taken on trust for the following blocks. A takeover does the same,"

@@ -66,6 +66,10 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
             if (!shadow.isAdopted() && shadow.state().isPresent()) {
                 LOG.warn("Ignoring the shadow, because this peer has ledgers already: directory={}", shadow.path());
             }
+            // A crash may have come between the link and the mark.
+            if (Files.isDirectory(shadow.ledgers()) && Files.isSameFile(shadow.ledgers(), target())) {
+                markComplete();
+            }
             return;
         }
         try {
@@ -102,20 +106,34 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
             throw new IOException(
                     "the shadow has run for " + state.getMspId() + ", but this peer belongs to " + organisation);
         }
-        if (shadow.isAdopted()
-                && !Files.readString(shadow.adoptionMark()).strip().equals(storage.toString())) {
-            throw new IOException("another peer has adopted them");
-        }
+        requireUnclaimed();
         if (shadow.ledgerBytes() == 0) {
             throw new IOException(shadow.path() + " has no ledger that this user can read");
         }
     }
 
+    private void requireUnclaimed() throws IOException {
+        if (Files.exists(shadow.completionMark())
+                || (shadow.isAdopted()
+                        && !Files.readString(shadow.adoptionMark()).strip().equals(storage.toString()))) {
+            throw new IOException("another peer has adopted them");
+        }
+    }
+
+    private void markComplete() throws IOException {
+        if (Files.notExists(shadow.completionMark())) {
+            new DurableFile(shadow.completionMark()).replace(new byte[0]);
+        }
+    }
+
     private void adoptOrUnmark() throws IOException {
         try (FolderLock lock = shadow.lock(STOP_TIMEOUT)) {
+            // Another peer may have had the lock first.
+            requireUnclaimed();
             lock.claim();
             List<String> adopted = checkLedgers();
             boolean isMoved = moveOrLink();
+            markComplete();
             LOG.info(
                     "Adopted the shadow's ledgers: directory={} {} heights={}",
                     shadow.path(),
@@ -141,6 +159,11 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
                 }
                 try (BlockStore store = BlockStore.open(channel, ledgers.database(channel));
                         GoPeerBlocks blocks = goPeer.blocks(channel)) {
+                    if (store.base().height() > 0 && goPeer.hasGenesis(channel)) {
+                        throw new IOException("the shadow began channel " + channel
+                                + " with a snapshot, so this peer would lose the blocks before "
+                                + store.base().height() + ", which the Go peer has");
+                    }
                     check(channel, store, blocks);
                     heights.add(channel + ":" + store.height());
                 }

@@ -47,8 +47,13 @@ public record ShadowDirectory(Path path) {
         return path.resolve("adopted");
     }
 
+    /** This file appears when an adoption is complete. The mark's path cannot tell peers apart, because it is the same in all containers. */
+    Path completionMark() {
+        return path.resolve("adoption-complete");
+    }
+
     boolean isAdopted() {
-        return Files.exists(adoptionMark());
+        return Files.exists(adoptionMark()) || Files.exists(completionMark());
     }
 
     void requireNotAdopted() throws IOException {

@@ -37,9 +37,12 @@ public record GoPeerChains(Path root) {
 
     /** Returns the newest snapshot in the default directory if the chain lacks its genesis block, and otherwise nothing. */
     public Optional<Path> snapshotToBeginWith(ChannelId channel) throws IOException {
-        return Takeover.genesis(new GoPeerFolder(root), channel).isPresent()
-                ? Optional.empty()
-                : Takeover.newestSnapshot(root.resolve("snapshots"), channel);
+        return hasGenesis(channel) ? Optional.empty() : Takeover.newestSnapshot(root.resolve("snapshots"), channel);
+    }
+
+    /** Whether the Go peer has a channel's whole chain, which it lacks after joining from a snapshot. */
+    public boolean hasGenesis(ChannelId channel) throws IOException {
+        return Takeover.genesis(new GoPeerFolder(root), channel).isPresent();
     }
 
     public GoPeerBlocks blocks(ChannelId channel) {
