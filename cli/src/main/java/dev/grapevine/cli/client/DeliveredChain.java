@@ -11,13 +11,17 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
+import org.hyperledger.fabric.protos.orderer.SeekNewest;
+import org.hyperledger.fabric.protos.orderer.SeekPosition;
 import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 import org.hyperledger.fabric.protos.peer.DeliverResponse;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +34,21 @@ public final class DeliveredChain implements GoPeerBlocks {
     /** A connection to an address that has vanished stays silent, so a silent one is replaced. A block that exists must arrive in this time. */
     private static final Duration SILENCE = Duration.ofMinutes(2);
 
+    private static final Duration NEWEST_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration STEP = Duration.ofMillis(200);
+
     private final Supplier<Connection> connections;
     private final String channel;
+    private final BooleanSupplier isCancelled;
     private @Nullable Call call;
     private long knownHeight;
 
-    /** @param connections opens a new connection each time, which also picks up renewed certificates */
-    public DeliveredChain(Supplier<Connection> connections, String channel) {
+    /**
+     * @param connections opens a new connection each time, which also picks up renewed certificates
+     * @param isCancelled ends a wait for the peer with a {@link CancellationException}
+     */
+    public DeliveredChain(Supplier<Connection> connections, String channel, BooleanSupplier isCancelled) {
+        this.isCancelled = isCancelled;
         this.connections = connections;
         this.channel = channel;
     }
@@ -50,12 +62,7 @@ public final class DeliveredChain implements GoPeerBlocks {
             if (call == null) {
                 call = new Call(connections.get(), channel, number);
             }
-            Optional<Block> block = call.poll(number < knownHeight ? SILENCE : AT_TIP);
-            if (block.isEmpty() && number < knownHeight) {
-                throw new CommandFailure(
-                        "the peer has not sent block " + number + " within " + SILENCE.toSeconds() + " s");
-            }
-            return block;
+            return number < knownHeight ? Optional.of(await(call, SILENCE)) : call.poll(AT_TIP);
         } catch (CommandFailure e) {
             close();
             knownHeight = 0;
@@ -66,12 +73,27 @@ public final class DeliveredChain implements GoPeerBlocks {
     @Override
     public long height() throws IOException {
         try (Connection connection = connections.get()) {
-            knownHeight =
-                    BlockClient.ofPeer(connection).newest(channel).getHeader().getNumber() + 1;
+            Block newest = await(new Call(connection, channel, Call.NEWEST), NEWEST_TIMEOUT);
+            knownHeight = newest.getHeader().getNumber() + 1;
             return knownHeight;
         } catch (CommandFailure e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** Waits for a block that the peer has. */
+    private Block await(Call open, Duration timeout) throws InterruptedIOException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            Optional<Block> block = open.poll(STEP);
+            if (block.isPresent()) {
+                return block.get();
+            }
+            if (isCancelled.getAsBoolean()) {
+                throw new CancellationException();
+            }
+        }
+        throw new CommandFailure("the peer has not sent " + open.wanted() + " within " + timeout.toSeconds() + " s");
     }
 
     @Override
@@ -83,6 +105,9 @@ public final class DeliveredChain implements GoPeerBlocks {
     }
 
     private static final class Call extends ClientCall.Listener<DeliverResponse> {
+        /** In place of the first number, this asks for the newest block alone. */
+        static final long NEWEST = -1;
+
         private final Connection connection;
         private final ClientCall<Envelope, DeliverResponse> call;
 
@@ -97,8 +122,15 @@ public final class DeliveredChain implements GoPeerBlocks {
             this.next = first;
             this.call = connection.channel().newCall(DeliverGrpc.getDeliverMethod(), CallOptions.DEFAULT);
             SeekInfo.Builder seek = SeekInfo.newBuilder().setBehavior(SeekInfo.SeekBehavior.BLOCK_UNTIL_READY);
-            seek.getStartBuilder().getSpecifiedBuilder().setNumber(first);
-            seek.getStopBuilder().getSpecifiedBuilder().setNumber(Long.MAX_VALUE);
+            if (first == NEWEST) {
+                SeekPosition newest = SeekPosition.newBuilder()
+                        .setNewest(SeekNewest.getDefaultInstance())
+                        .build();
+                seek.setStart(newest).setStop(newest).setBehavior(SeekInfo.SeekBehavior.FAIL_IF_NOT_READY);
+            } else {
+                seek.getStartBuilder().getSpecifiedBuilder().setNumber(first);
+                seek.getStopBuilder().getSpecifiedBuilder().setNumber(Long.MAX_VALUE);
+            }
             call.start(this, new Metadata());
             call.sendMessage(connection.envelope(
                     HeaderType.DELIVER_SEEK_INFO, channel, seek.build().toByteString()));
@@ -111,7 +143,7 @@ public final class DeliveredChain implements GoPeerBlocks {
             responses.add(() -> {
                 if (!response.hasBlock()) {
                     throw new CommandFailure(
-                            "the request for block " + next + " was answered with " + response.getStatus());
+                            "the request for " + wanted() + " was answered with " + response.getStatus());
                 }
                 return response.getBlock();
             });
@@ -123,6 +155,10 @@ public final class DeliveredChain implements GoPeerBlocks {
                 throw new CommandFailure(
                         status.isOk() ? "the peer has ended the stream" : connection.explain(status, "--peer"));
             });
+        }
+
+        String wanted() {
+            return next == NEWEST ? "the newest block" : "block " + next;
         }
 
         Optional<Block> poll(Duration timeout) throws InterruptedIOException {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -190,8 +191,8 @@ public final class ShadowCommand implements Callable<Integer> {
         }
 
         @Override
-        public GoPeerBlocks blocks(ChannelId channel) {
-            return new DeliveredChain(() -> caller.open(address), channel.name());
+        public GoPeerBlocks blocks(ChannelId channel, BooleanSupplier isCancelled) {
+            return new DeliveredChain(() -> caller.open(address), channel.name(), isCancelled);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.cli.shadow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,16 +19,25 @@ import dev.grapevine.ledger.takeover.GoBlockFile;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.Sha256;
+import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -156,6 +166,75 @@ class ShadowCommandTest {
                             Files.readAllBytes(Path.of(difference.path("saved").asText()))))
                     .isEqualTo(planted.get((int) conflict.block()));
         }
+    }
+
+    @Test
+    void theReportStaysSmallHoweverManyTransactionsDiffer() throws IOException {
+        GoBlockFile file = store(FIRST.subList(0, 2));
+        Envelope malformed = Envelope.newBuilder()
+                .setPayload(ByteString.copyFromUtf8("malformed"))
+                .build();
+        byte[] codes = new byte[700];
+        Arrays.fill(codes, (byte) TxValidationCode.BAD_RWSET_VALUE);
+        for (int block = 0; block < 3; block++) {
+            file.append(
+                    file.next(Collections.nCopies(codes.length, malformed)),
+                    ByteString.copyFrom(codes),
+                    ByteString.EMPTY);
+        }
+
+        String report = run().out();
+
+        assertThat(report.lines()
+                        .filter(line -> line.startsWith("Transaction "))
+                        .count())
+                .isBetween(990L, 1000L);
+        assertThat(report).contains("in 3 blocks", "402 further differences", "differences of the further blocks");
+        assertThat(Files.readAllLines(shadow().resolve("differences/" + CHANNEL + "/4.txt")))
+                .hasSize(701);
+    }
+
+    @Test
+    void aSilentPeerDoesNotDelayAnAdoption() throws Exception {
+        RecordedNetwork.unpack("go-peer/crypto.zip", root);
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            silent.setSoTimeout(60_000);
+            FutureTask<CommandRun> running = new FutureTask<>(() -> CommandRun.of(
+                    "shadow",
+                    "--dir=" + shadow(),
+                    "--peer=127.0.0.1:" + silent.getLocalPort(),
+                    "--channel=first",
+                    "--channel=second",
+                    "--state-database=leveldb",
+                    "--msp-id=Org1MSP",
+                    "--msp-dir=" + root.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp"),
+                    "--keep-free=0",
+                    "--once"));
+            new Thread(running).start();
+            try (Socket waiting = silent.accept()) {
+                assertThat(waiting.getInputStream().read()).isNotNegative();
+                Files.createFile(shadow().resolve("adopted"));
+
+                assertThat(running.get(20, TimeUnit.SECONDS).err()).contains("a peer adopts the ledgers");
+            }
+        }
+    }
+
+    @Test
+    void anotherUserDoesNotOpenAStoppedShadowsLedgers() throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "needs to give files away");
+        store(FIRST.subList(0, 3));
+        run();
+        Files.setOwner(
+                shadow().resolve("shadow"),
+                root.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("12345"));
+        File database = shadow().resolve("ledgers/" + CHANNEL + "/chain").toFile();
+        String[] before = database.list();
+
+        CommandRun run = CommandRun.of("ledger", "explain", "--shadow=" + shadow(), "-c", CHANNEL, "1:0");
+
+        assertThat(database.list()).containsExactlyInAnyOrder(before);
+        assertThat(run.err()).contains("run this command as the user 12345");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.proto.shadow.ShadowState;
@@ -87,6 +88,8 @@ public final class Shadow implements AutoCloseable {
         }
         this.earlier = resume(directory, settings);
         directory.save(earlier);
+        // Otherwise the first command that asks would create it, possibly as another user.
+        PrivateFiles.createFolder(directory.questions());
         this.ledgers = directory.openLedgers();
     }
 
@@ -139,7 +142,7 @@ public final class Shadow implements AutoCloseable {
     public ShadowReport run(Progress progress, Reports reports) throws IOException {
         Pace pace = new Pace(settings.bytesPerSecond(), status -> {
             progress.report(status);
-            if (isStopping) {
+            if (mustStop()) {
                 throw new CancellationException();
             }
         });
@@ -181,7 +184,7 @@ public final class Shadow implements AutoCloseable {
                 }
             }
         } catch (CancellationException stopped) {
-            // The rounds are complete, and only a pause was cut short.
+            // The rounds are complete, and only a pause or a wait for the Go peer was cut short.
         }
         if (directory.isAdopted()) {
             progress.announce("a peer adopts the ledgers, so the shadow stops");
@@ -192,9 +195,12 @@ public final class Shadow implements AutoCloseable {
     }
 
     private boolean isOver() {
-        return isStopping
-                || directory.isAdopted()
+        return mustStop()
                 || channels.values().stream().allMatch(channel -> channel.isFinished() || channel.hasFailed());
+    }
+
+    private boolean mustStop() {
+        return isStopping || directory.isAdopted();
     }
 
     /** Makes {@link #run} return after its current round. Any thread may call it. */
@@ -223,7 +229,7 @@ public final class Shadow implements AutoCloseable {
                     channel,
                     name -> new ShadowedChannel(
                             name,
-                            source.blocks(name),
+                            source.blocks(name, this::mustStop),
                             directory.differences(name),
                             blocks -> openLedger(name, blocks),
                             settings.once()));

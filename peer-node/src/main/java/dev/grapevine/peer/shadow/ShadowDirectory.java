@@ -14,6 +14,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -93,6 +94,15 @@ public record ShadowDirectory(Path path) {
 
     ShadowState requireState() throws IOException {
         return state().orElseThrow(() -> new IOException(path + " is not the directory of a shadow"));
+    }
+
+    /** Opening a ledger creates files, and neither the shadow nor an adopting peer could write those of another user. */
+    void requireOwner(UserPrincipal caller) throws IOException {
+        UserPrincipal owner = Files.getOwner(path.resolve("shadow"));
+        if (!owner.equals(caller)) {
+            throw new IOException("the shadow in " + path + " is not running, and its ledgers belong to another user;"
+                    + " start the shadow, or run this command as the user " + owner.getName());
+        }
     }
 
     void save(ShadowState state) throws IOException {

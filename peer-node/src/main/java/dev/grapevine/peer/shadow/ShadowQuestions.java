@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -51,8 +52,7 @@ public final class ShadowQuestions {
         Path asked = directory.questions().resolve(name + QUESTION);
         Path answered = directory.questions().resolve(name + ANSWER);
         try {
-            write(asked, question);
-            Answer answer = await(directory, question, answered);
+            Answer answer = await(directory, question, write(asked, question), answered);
             if (answer.hasError()) {
                 throw new IOException(answer.getError());
             }
@@ -63,19 +63,27 @@ public final class ShadowQuestions {
         }
     }
 
-    /** An administrator may ask a shadow that runs as another user, so the file is readable for all who can enter its directory. */
-    private static void write(Path file, MessageLite content) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.move(Files.write(fresh, content.toByteArray()), file, StandardCopyOption.ATOMIC_MOVE);
+    /**
+     * An administrator may ask a shadow that runs as another user, so the file is readable for all who can enter its directory.
+     *
+     * @return the owner of the files that this process creates
+     */
+    private static UserPrincipal write(Path file, MessageLite content) throws IOException {
+        Path fresh = Files.write(file.resolveSibling(file.getFileName() + ".new"), content.toByteArray());
+        UserPrincipal owner = Files.getOwner(fresh);
+        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        return owner;
     }
 
-    private static Answer await(ShadowDirectory directory, Question question, Path answered) throws IOException {
+    private static Answer await(ShadowDirectory directory, Question question, UserPrincipal caller, Path answered)
+            throws IOException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (Files.notExists(answered)) {
             directory.requireNotAdopted();
             Optional<FolderLock> free = FolderLock.tryTake(directory.path(), FolderFormat.CURRENT);
             if (free.isPresent()) {
                 try (FolderLock lock = free.get()) {
+                    directory.requireOwner(caller);
                     lock.claim();
                     return answerFromLedger(directory, question);
                 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The Go peer that a shadow follows. */
 public interface ShadowSource {
@@ -16,7 +17,8 @@ public interface ShadowSource {
     /** Returns the channels to follow. The shadow asks again from time to time. */
     List<ChannelId> channels() throws IOException;
 
-    GoPeerBlocks blocks(ChannelId channel);
+    /** @param isCancelled ends a wait for the Go peer with a {@link java.util.concurrent.CancellationException} */
+    GoPeerBlocks blocks(ChannelId channel, BooleanSupplier isCancelled);
 
     /** Returns a snapshot with which a new ledger can begin, if the source lacks the genesis block and knows of one. */
     default Optional<Path> snapshot(ChannelId channel) throws IOException {
@@ -41,7 +43,7 @@ public interface ShadowSource {
             }
 
             @Override
-            public GoPeerBlocks blocks(ChannelId channel) {
+            public GoPeerBlocks blocks(ChannelId channel, BooleanSupplier isCancelled) {
                 return goPeer.blocks(channel);
             }
 

@@ -18,6 +18,7 @@ import dev.grapevine.proto.shadow.Tally;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ final class ShadowedChannel implements AutoCloseable {
     private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long HEIGHT_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int REPORTED_BLOCKS = 1000;
+    private static final int REPORTED_DIFFERENCES = 1000;
     private static final int REPORTED_KEYS = 10;
     private static final int REPORTED_TRANSACTIONS = 10;
 
@@ -136,7 +137,7 @@ final class ShadowedChannel implements AutoCloseable {
                 transactions += block.get().getData().getDataCount();
                 isFull = bytes >= ROUND_BYTES || System.nanoTime() - start >= ROUND_NANOS;
             }
-        } catch (IOException e) {
+        } catch (IOException | CancellationException e) {
             open.finish();
             throw e;
         }
@@ -210,7 +211,7 @@ final class ShadowedChannel implements AutoCloseable {
                 chain.height(),
                 goHeight < 0 ? chain.height() : goHeight,
                 ledger.tally(),
-                differences.first(REPORTED_BLOCKS),
+                differences.first(REPORTED_DIFFERENCES),
                 ContendedKeys.of(chain, 0, REPORTED_KEYS),
                 invalid,
                 problem());

@@ -47,7 +47,7 @@ public record Differences(Path directory) {
         }
     }
 
-    /** Reads the differences of the first blocks that have any. */
+    /** Reads the first differences, of which a single block may have thousands. */
     public List<InBlock> first(int limit) throws IOException {
         if (Files.notExists(directory)) {
             return List.of();
@@ -62,12 +62,23 @@ public record Differences(Path directory) {
                     .toArray();
         }
         List<InBlock> found = new ArrayList<>();
-        for (long number : numbers) {
-            found.add(new InBlock(
-                    number,
-                    Files.readAllLines(directory.resolve(number + ".txt")),
-                    Optional.of(directory.resolve(number + ".block")).filter(Files::exists)));
+        int room = limit;
+        for (int index = 0; index < numbers.length && room > 0; index++) {
+            InBlock block = read(numbers[index], room);
+            found.add(block);
+            room -= block.texts().size();
         }
         return found;
+    }
+
+    private InBlock read(long number, int limit) throws IOException {
+        Path file = directory.resolve(number + ".txt");
+        List<String> all = Files.readAllLines(file);
+        List<String> texts = new ArrayList<>(all.subList(0, Math.min(limit, all.size())));
+        if (all.size() > limit) {
+            texts.add("The block has " + (all.size() - limit) + " further differences, which are in " + file + ".");
+        }
+        return new InBlock(
+                number, texts, Optional.of(directory.resolve(number + ".block")).filter(Files::exists));
     }
 }
