@@ -219,6 +219,21 @@ class AdoptionTest {
         assertRefused(options(directory), "would lose the blocks before 10");
     }
 
+    /** Otherwise the report and the exit code would deny the differences that earlier runs have found. */
+    @Test
+    void aShadowThatStopsBeforeAChannelsTurnStillReportsItsEarlierRuns() throws Exception {
+        byte[] whole = Files.readAllBytes(blockFile());
+        whole[whole.length - 1]++;
+        Files.write(blockFile(), whole);
+
+        try (Shadow shadow = open(shadowOnce(root.resolve("shadow")), false)) {
+            shadow.stop();
+
+            assertThat(shadow.run(Progress.NONE, report -> {}).differentBlocks())
+                    .isEqualTo(1);
+        }
+    }
+
     static final class InMemory implements TempDirFactory {
         @Override
         public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context) throws IOException {

@@ -225,7 +225,7 @@ public final class Shadow implements AutoCloseable {
 
     private void findChannels() throws IOException {
         for (ChannelId channel : source.channels()) {
-            channels.computeIfAbsent(
+            ShadowedChannel followed = channels.computeIfAbsent(
                     channel,
                     name -> new ShadowedChannel(
                             name,
@@ -233,6 +233,10 @@ public final class Shadow implements AutoCloseable {
                             directory.differences(name),
                             blocks -> openLedger(name, blocks),
                             settings.once()));
+            // The report must have the findings of earlier runs, even if this one stops before the channel's turn.
+            if (ledgers.contains(channel)) {
+                followed.open();
+            }
         }
     }
 

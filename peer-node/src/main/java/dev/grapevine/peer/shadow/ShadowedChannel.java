@@ -64,20 +64,26 @@ final class ShadowedChannel implements AutoCloseable {
         this.once = once;
     }
 
+    /** Returns the ledger, which the first call opens or creates. */
+    ShadowLedger open() throws IOException {
+        if (ledger == null) {
+            ledger = opening.open(source);
+        }
+        return ledger;
+    }
+
     /** Compares some of the blocks that have arrived, and returns their size. Other work counts as one byte. */
     long round() {
         if (isFinished() || System.nanoTime() - nextAttempt < 0) {
             return 0;
         }
         try {
-            if (ledger == null) {
-                ledger = opening.open(source);
-            }
-            checkHeight(ledger);
-            long bytes = compare(ledger);
+            ShadowLedger open = open();
+            checkHeight(open);
+            long bytes = compare(open);
             problem = null;
             isBroken = false;
-            return ledger.listMissingPrivateData() ? bytes + 1 : bytes;
+            return open.listMissingPrivateData() ? bytes + 1 : bytes;
         } catch (IOException e) {
             fail(Printable.reason(e));
             isBroken = e instanceof BrokenChainException;
