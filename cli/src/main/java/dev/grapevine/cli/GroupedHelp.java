@@ -104,6 +104,7 @@ public final class GroupedHelp extends Help {
     private static boolean isForConnection(OptionSpec option) {
         return option.userObject() instanceof Field field
                 && (field.getDeclaringClass() == ConnectionOptions.class
-                        || field.getDeclaringClass() == CallerOptions.class);
+                        || field.getDeclaringClass() == CallerOptions.class
+                        || option.longestName().equals("--peer"));
     }
 }

@@ -81,7 +81,7 @@ class ThreadRulesTest {
             Only commands and the doctor call it; the parts of a node call signAsync:
                 TokenKey.sign
             They run on a command's thread:
-                CouchDbCheck.get StandalonePeer.cancelStart StandalonePeer.start
+                CouchDbCheck.get Shadow.run ShadowQuestions.await StandalonePeer.cancelStart StandalonePeer.start
             They run on a control thread or a command's:
                 Doctor.bootstrapPeers Doctor.examine HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
             They run on a control thread or a command's, while a ledger is checked or repaired:
