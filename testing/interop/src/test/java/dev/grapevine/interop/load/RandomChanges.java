@@ -34,6 +34,7 @@ final class RandomChanges {
 
     private final WorldState state;
     private final Random random;
+    private boolean hasUnusualKeys = true;
 
     RandomChanges(WorldState state, Random random) {
         this.state = state;
@@ -44,8 +45,12 @@ final class RandomChanges {
         return random.nextInt(in) == 0;
     }
 
+    void keepToUsualKeys() {
+        hasUnusualKeys = false;
+    }
+
     private String key() {
-        return once(12) ? pick(UNUSUAL_KEYS) : key(random.nextInt(KEYS));
+        return hasUnusualKeys && once(12) ? pick(UNUSUAL_KEYS) : key(random.nextInt(KEYS));
     }
 
     private static String key(int number) {

@@ -47,6 +47,11 @@ final class RandomTransactions {
         this.changes = new RandomChanges(state, random);
     }
 
+    /** Leaves out the unusual keys, which were chosen for LevelDB. */
+    void keepToUsualKeys() {
+        changes.keepToUsualKeys();
+    }
+
     private boolean once(int in) {
         return random.nextInt(in) == 0;
     }

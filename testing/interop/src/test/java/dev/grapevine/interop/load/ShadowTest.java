@@ -89,6 +89,9 @@ class ShadowTest {
             FollowedChannel channel = new FollowedChannel(
                     network.peer0OfOrg2(), List.of(), network.folder().resolve("different"));
             RandomTransactions load = new RandomTransactions(Members.of(network), channel.state(), Seed.of("shadow"));
+            if (couchDb != null) {
+                load.keepToUsualKeys();
+            }
             load.definitions().forEach(orderer::submit);
             FabricNetwork.awaitHeight(SOON, 2, List.of(goPeer, network.peer0OfOrg2()));
             Runnable round = () -> {
