@@ -17,7 +17,11 @@ public interface ShadowSource {
     /** Returns the channels to follow. The shadow asks again from time to time. */
     List<ChannelId> channels() throws IOException;
 
-    /** @param isCancelled ends a wait for the Go peer with a {@link java.util.concurrent.CancellationException} */
+    /**
+     * Opens the blocks of a channel.
+     *
+     * @param isCancelled ends a wait for the Go peer with a {@link java.util.concurrent.CancellationException}
+     */
     GoPeerBlocks blocks(ChannelId channel, BooleanSupplier isCancelled);
 
     /** Returns a snapshot with which a new ledger can begin, if the source lacks the genesis block and knows of one. */
