@@ -1,6 +1,10 @@
 package dev.grapevine.cli.chaincode;
 
+import dev.grapevine.chaincode.deploy.CollectionsFile;
+import dev.grapevine.chaincode.deploy.PolicyText;
+import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.proto.Printable;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
@@ -63,10 +67,18 @@ final class DefinitionOptions {
             definition.setVersion(version);
         }
         if (policy != null) {
-            definition.setValidationParameter(PolicyText.endorsement(policy).toByteString());
+            try {
+                definition.setValidationParameter(PolicyText.endorsement(policy).toByteString());
+            } catch (IllegalArgumentException e) {
+                throw new WrongUsage(Printable.reason(e), e);
+            }
         }
         if (collections != null) {
-            definition.setCollections(new CollectionsFile(collections, warnings).read());
+            try {
+                definition.setCollections(new CollectionsFile(collections, warnings).read());
+            } catch (IllegalArgumentException e) {
+                throw new CommandFailure(Printable.reason(e));
+            }
         }
         if (initRequired != null || noInitRequired) {
             definition.setInitRequired(Boolean.TRUE.equals(initRequired));

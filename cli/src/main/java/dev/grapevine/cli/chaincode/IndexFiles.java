@@ -1,20 +1,18 @@
 package dev.grapevine.cli.chaincode;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.deploy.PackageFile;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.PackageIndexes;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -44,7 +42,7 @@ final class IndexFiles {
     /** The given definitions, or else the approved ones. Fabric would skip an invalid definition; it is refused here. */
     SortedMap<String, ByteString> applyTo(SortedMap<String, ByteString> approved) {
         try {
-            return directory == null ? approved : checked(directory, below(directory));
+            return directory == null ? approved : checked(directory, PackageFile.indexesIn(directory));
         } catch (IOException e) {
             throw new CommandFailure("the index definitions cannot be read", e);
         }
@@ -55,19 +53,6 @@ final class IndexFiles {
         Map<String, String> settings = new TreeMap<>();
         files.forEach((path, content) -> settings.put("index " + path, Change.fingerprint(content)));
         return settings;
-    }
-
-    private static SortedMap<String, ByteString> below(Path metaInf) throws IOException {
-        SortedMap<String, ByteString> files = new TreeMap<>();
-        Path database = metaInf.resolve("statedb");
-        try (Stream<Path> all = Files.isDirectory(database) ? Files.walk(database) : Stream.empty()) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                files.put(
-                        metaInf.relativize(file).toString().replace(File.separatorChar, '/'),
-                        ByteString.copyFrom(Files.readAllBytes(file)));
-            }
-        }
-        return files;
     }
 
     private static SortedMap<String, ByteString> checked(Path metaInf, SortedMap<String, ByteString> files) {

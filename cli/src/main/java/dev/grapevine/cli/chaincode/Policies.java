@@ -2,6 +2,7 @@ package dev.grapevine.cli.chaincode;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.chaincode.deploy.PolicyText;
 import dev.grapevine.proto.Hex;
 import java.util.Locale;
 import java.util.Optional;

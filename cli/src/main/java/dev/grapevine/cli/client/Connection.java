@@ -1,34 +1,25 @@
 package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Timestamp;
+import dev.grapevine.chaincode.deploy.ClientRequests;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
-import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
-import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.HeaderType;
-import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** A gRPC connection and the identity that signs what goes over it. */
 public final class Connection implements AutoCloseable {
-    private static final int NONCE_BYTES = 24;
     private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     static {
         // Whoever calls is told in a sentence why that failed; gRPC would print a stack trace before.
@@ -96,38 +87,13 @@ public final class Connection implements AutoCloseable {
         return tlsHash;
     }
 
-    SignatureHeader signatureHeader() {
-        byte[] nonce = new byte[NONCE_BYTES];
-        RANDOM.nextBytes(nonce);
-        return SignatureHeader.newBuilder()
-                .setCreator(identity.serialized())
-                .setNonce(ByteString.copyFrom(nonce))
-                .build();
-    }
-
-    /** The headers of a new request; its transaction id is the hash of nonce and creator. */
-    Header header(HeaderType type, String channelName, ByteString extension) {
-        SignatureHeader signature = signatureHeader();
-        Instant now = Instant.now();
-        return Header.newBuilder()
-                .setChannelHeader(ChannelHeader.newBuilder()
-                        .setType(type.getNumber())
-                        .setTimestamp(Timestamp.newBuilder()
-                                .setSeconds(now.getEpochSecond())
-                                .setNanos(now.getNano()))
-                        .setChannelId(channelName)
-                        .setTxId(Hex.of(Sha256.of(signature.getNonce(), signature.getCreator())))
-                        .setTlsCertHash(tlsHash)
-                        .setExtension(extension)
-                        .build()
-                        .toByteString())
-                .setSignatureHeader(signature.toByteString())
-                .build();
+    ClientRequests requests() {
+        return new ClientRequests(identity, tlsHash);
     }
 
     /** A signed envelope of some type around {@code data}. */
     public Envelope envelope(HeaderType type, String channelName, ByteString data) {
-        return identity.envelope(header(type, channelName, ByteString.EMPTY), data);
+        return identity.envelope(requests().header(type, channelName, ByteString.EMPTY), data);
     }
 
     /**

@@ -22,7 +22,7 @@ public record EndorserClient(Connection connection, String channel) {
      */
     public Envelope transaction(SigningIdentity second, String chaincode, String function, ByteString... arguments) {
         PeerClient peer = new PeerClient(connection);
-        Proposal proposal = peer.proposal(channel, chaincode, function, arguments);
+        Proposal proposal = connection.requests().proposal(channel, chaincode, function, arguments);
         ProposalResponse answer = peer.send(proposal);
         PeerClient.requireSuccess(answer.getResponse());
         Header header = PeerClient.parse(proposal.getHeader(), Header.parser());

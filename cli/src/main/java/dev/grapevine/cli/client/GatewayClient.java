@@ -72,16 +72,12 @@ public record GatewayClient(Connection connection, String channel) {
     /** Signs the proposal of a call. */
     public Proposed propose(Call call) {
         Proposal proposal =
-                new PeerClient(connection).proposal(channel, call.chaincode(), call.input(), call.transientData());
-        ByteString bytes = proposal.toByteString();
+                connection.requests().proposal(channel, call.chaincode(), call.input(), call.transientData());
         Header header = PeerClient.parse(proposal.getHeader(), Header.parser());
         return new Proposed(
                 PeerClient.parse(header.getChannelHeader(), ChannelHeader.parser())
                         .getTxId(),
-                SignedProposal.newBuilder()
-                        .setProposalBytes(bytes)
-                        .setSignature(connection.identity().sign(bytes))
-                        .build());
+                connection.requests().sign(proposal));
     }
 
     private GatewayGrpc.GatewayBlockingStub gateway() {

@@ -9,18 +9,10 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.common.Config;
-import org.hyperledger.fabric.protos.common.HeaderType;
-import org.hyperledger.fabric.protos.peer.ChaincodeHeaderExtension;
-import org.hyperledger.fabric.protos.peer.ChaincodeID;
-import org.hyperledger.fabric.protos.peer.ChaincodeInput;
-import org.hyperledger.fabric.protos.peer.ChaincodeInvocationSpec;
-import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
-import org.hyperledger.fabric.protos.peer.ChaincodeSpec;
 import org.hyperledger.fabric.protos.peer.ChannelInfo;
 import org.hyperledger.fabric.protos.peer.ChannelQueryResponse;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
@@ -136,48 +128,15 @@ public record PeerClient(Connection connection) {
     }
 
     Response respond(String channel, String chaincode, String function, ByteString... arguments) {
-        return send(proposal(channel, chaincode, function, arguments)).getResponse();
+        return send(connection.requests().proposal(channel, chaincode, function, arguments))
+                .getResponse();
     }
 
     ProposalResponse send(Proposal proposal) {
-        ByteString bytes = proposal.toByteString();
-        SignedProposal signed = SignedProposal.newBuilder()
-                .setProposalBytes(bytes)
-                .setSignature(connection.identity().sign(bytes))
-                .build();
+        SignedProposal signed = connection.requests().sign(proposal);
         return connection.call(() -> EndorserGrpc.newBlockingStub(connection.channel())
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .processProposal(signed));
-    }
-
-    Proposal proposal(String channel, String chaincode, String function, ByteString... arguments) {
-        ChaincodeInput input = ChaincodeInput.newBuilder()
-                .addArgs(ByteString.copyFromUtf8(function))
-                .addAllArgs(List.of(arguments))
-                .build();
-        return proposal(channel, chaincode, input, Map.of());
-    }
-
-    Proposal proposal(String channel, String chaincode, ChaincodeInput input, Map<String, ByteString> transientData) {
-        ChaincodeID id = ChaincodeID.newBuilder().setName(chaincode).build();
-        ByteString extension =
-                ChaincodeHeaderExtension.newBuilder().setChaincodeId(id).build().toByteString();
-        ChaincodeInvocationSpec invocation = ChaincodeInvocationSpec.newBuilder()
-                .setChaincodeSpec(ChaincodeSpec.newBuilder()
-                        .setType(ChaincodeSpec.Type.GOLANG)
-                        .setChaincodeId(id)
-                        .setInput(input))
-                .build();
-        return Proposal.newBuilder()
-                .setHeader(connection
-                        .header(HeaderType.ENDORSER_TRANSACTION, channel, extension)
-                        .toByteString())
-                .setPayload(ChaincodeProposalPayload.newBuilder()
-                        .setInput(invocation.toByteString())
-                        .putAllTransientMap(transientData)
-                        .build()
-                        .toByteString())
-                .build();
     }
 
     static <M> M parse(ByteString bytes, Parser<M> parser) {

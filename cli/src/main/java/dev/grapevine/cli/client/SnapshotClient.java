@@ -29,7 +29,7 @@ public record SnapshotClient(Connection connection) {
     /** The blocks after which snapshots are still to be taken. */
     public List<Long> pending(String channel) {
         ByteString query = SnapshotQuery.newBuilder()
-                .setSignatureHeader(connection.signatureHeader())
+                .setSignatureHeader(connection.requests().signatureHeader())
                 .setChannelId(channel)
                 .build()
                 .toByteString();
@@ -38,7 +38,7 @@ public record SnapshotClient(Connection connection) {
 
     private ByteString request(long block, String channel) {
         return SnapshotRequest.newBuilder()
-                .setSignatureHeader(connection.signatureHeader())
+                .setSignatureHeader(connection.requests().signatureHeader())
                 .setChannelId(channel)
                 .setBlockNumber(block)
                 .build()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.deploy.PackageFile;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.LifecycleClient;
@@ -101,11 +102,11 @@ class LargePackageTest {
     private static ByteString largePackage() {
         byte[] jar = new byte[HEAP_MIB << 20];
         new Random(1).nextBytes(jar);
-        return ServicePackage.pack(Map.of(
+        return PackageFile.pack(Map.of(
                 "metadata.json",
                 ByteString.copyFromUtf8("{\"type\": \"ccaas\", \"label\": \"large\"}"),
                 "code.tar.gz",
-                ServicePackage.pack(Map.of(
+                PackageFile.pack(Map.of(
                         "connection.json", ByteString.copyFromUtf8("{\"address\": \"127.0.0.1:1\"}"),
                         "lib.jar", ByteString.copyFrom(jar)))));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.builder.ExternalBuilder;
+import dev.grapevine.chaincode.deploy.PackageFile;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.server.ServerSettings;
 import dev.grapevine.cli.CommandRun;
@@ -82,9 +83,9 @@ class LaunchersOnPeersTest {
     }
 
     private static ByteString sources() {
-        return ServicePackage.pack(Map.of(
+        return PackageFile.pack(Map.of(
                 "metadata.json", ByteString.copyFromUtf8("{\"type\": \"golang\", \"label\": \"sources\"}"),
-                "code.tar.gz", ServicePackage.pack(Map.of())));
+                "code.tar.gz", PackageFile.pack(Map.of())));
     }
 
     private static void commit(ChaincodeNetwork network) {

@@ -1,6 +1,5 @@
-package dev.grapevine.cli.chaincode;
+package dev.grapevine.chaincode.deploy;
 
-import dev.grapevine.cli.WrongUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +17,7 @@ import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
  * Reads policies as Fabric's commands take them: {@code AND('Org1MSP.peer', OR('Org2MSP.peer', 'Org3MSP.peer'))}. Organisations agree on a
  * definition only if its bytes are equal, so principals are numbered as Fabric numbers them: those of inner gates first, and none is shared.
  */
-final class PolicyText {
+public final class PolicyText {
     private static final Pattern GATE = Pattern.compile("\\s*(?i:(and|or)\\s*\\(|outof\\s*\\(\\s*(\\d{1,4})\\s*,)");
     private static final Pattern PRINCIPAL =
             Pattern.compile("\\s*(['\"])([A-Za-z0-9.-]+)\\.(admin|member|client|peer|orderer)\\1");
@@ -35,7 +34,7 @@ final class PolicyText {
     }
 
     /** An endorsement policy: a signature policy, or the path of a policy of the channel. */
-    static ApplicationPolicy endorsement(String text) {
+    public static ApplicationPolicy endorsement(String text) {
         return text.startsWith("/")
                 ? ApplicationPolicy.newBuilder()
                         .setChannelConfigPolicyReference(text)
@@ -45,7 +44,7 @@ final class PolicyText {
                         .build();
     }
 
-    /** @throws WrongUsage if the text is no policy, saying where */
+    /** @throws IllegalArgumentException if the text is no policy, saying where */
     static SignaturePolicyEnvelope signatures(String text) {
         PolicyText parser = new PolicyText(text);
         SignaturePolicy rule = parser.gate(0);
@@ -77,7 +76,7 @@ final class PolicyText {
                 ? Integer.parseInt(gate.group(2))
                 : gate.group(1).equalsIgnoreCase("or") ? 1 : parts.size();
         if (needed > parts.size()) {
-            throw new WrongUsage("the policy " + text + " demands " + needed + " out of " + parts.size());
+            throw new IllegalArgumentException("the policy " + text + " demands " + needed + " out of " + parts.size());
         }
         return SignaturePolicy.newBuilder()
                 .setNOutOf(SignaturePolicy.NOutOf.newBuilder()
@@ -103,8 +102,8 @@ final class PolicyText {
         return Optional.of(next.toMatchResult());
     }
 
-    private WrongUsage expected(String what) {
-        return new WrongUsage("the policy " + text + " lacks " + what + " at character " + (at + 1)
+    private IllegalArgumentException expected(String what) {
+        return new IllegalArgumentException("the policy " + text + " lacks " + what + " at character " + (at + 1)
                 + "; a policy is like \"AND('Org1MSP.peer', 'Org2MSP.peer')\"");
     }
 }

@@ -1,9 +1,8 @@
-package dev.grapevine.cli.chaincode;
+package dev.grapevine.chaincode.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.cli.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +38,7 @@ class CollectionsFileTest {
         assertThat(collection.getBlockToLive()).isEqualTo(-1);
         assertThat(collection.getMemberOnlyRead()).isTrue();
         assertThat(collection.getMemberOnlyWrite()).isTrue();
-        assertThat(Policies.text(collection.getEndorsementPolicy())).isEqualTo("AND('A.peer', 'B.peer')");
+        assertThat(collection.getEndorsementPolicy()).isEqualTo(PolicyText.endorsement("AND('A.peer', 'B.peer')"));
         assertThat(warnings).isEmpty();
     }
 
@@ -69,7 +68,7 @@ class CollectionsFileTest {
     """)
     void aMistakeIsRefusedWithFileAndPosition(String settings, String error) {
         assertThatThrownBy(() -> read(settings))
-                .isInstanceOf(CommandFailure.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("collections.json, line 2, column ")
                 .hasMessageContaining(error);
     }

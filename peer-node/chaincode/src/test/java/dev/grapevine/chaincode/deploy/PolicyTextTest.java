@@ -1,9 +1,8 @@
-package dev.grapevine.cli.chaincode;
+package dev.grapevine.chaincode.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.cli.WrongUsage;
 import org.hyperledger.fabric.protos.common.MSPRole;
 import org.hyperledger.fabric.protos.common.SignaturePolicy;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
@@ -53,7 +52,7 @@ class PolicyTextTest {
             })
     void refusesWhatIsNoPolicy(String text) {
         assertThatThrownBy(() -> PolicyText.signatures(text))
-                .isInstanceOf(WrongUsage.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("the policy " + text);
     }
 }

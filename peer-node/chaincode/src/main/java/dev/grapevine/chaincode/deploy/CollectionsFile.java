@@ -1,10 +1,11 @@
-package dev.grapevine.cli.chaincode;
+package dev.grapevine.chaincode.deploy;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.WrongUsage;
+import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,7 +19,7 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
  *
  * @param warnings is told of unknown keys. Fabric ignores them, so a misspelt key switches a protection off
  */
-record CollectionsFile(Path file, Consumer<String> warnings) {
+public record CollectionsFile(Path file, Consumer<String> warnings) {
     private static final List<String> KEYS = List.of(
             "name",
             "policy",
@@ -30,14 +31,18 @@ record CollectionsFile(Path file, Consumer<String> warnings) {
             "endorsementPolicy");
     private static final List<String> POLICY_KEYS = List.of("signaturePolicy", "channelConfigPolicy");
 
-    CollectionConfigPackage read() {
+    /** @throws IllegalArgumentException if the file cannot be read or has a mistake */
+    public CollectionConfigPackage read() {
         CollectionConfigPackage.Builder collections = CollectionConfigPackage.newBuilder();
         try {
-            for (GoJson json : GoJson.parse(file.toString(), Input.read(file)).elements()) {
+            for (GoJson json : GoJson.parse(file.toString(), ByteString.copyFrom(Files.readAllBytes(file)))
+                    .elements()) {
                 collections.addConfigBuilder().setStaticCollectionConfig(collection(json));
             }
         } catch (JsonException e) {
-            throw new CommandFailure(String.valueOf(e.getMessage()));
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read " + file + ": " + Printable.reason(e, file), e);
         }
         return collections.build();
     }
@@ -85,7 +90,7 @@ record CollectionsFile(Path file, Consumer<String> warnings) {
     private static SignaturePolicyEnvelope policy(GoJson field) throws JsonException {
         try {
             return PolicyText.signatures(required(field));
-        } catch (WrongUsage e) {
+        } catch (IllegalArgumentException e) {
             throw field.error("is invalid: " + e.getMessage());
         }
     }
