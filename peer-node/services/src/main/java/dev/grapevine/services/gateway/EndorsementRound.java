@@ -51,7 +51,7 @@ final class EndorsementRound {
     synchronized void add(VisiblePeer endorser, ProposalResponse response) {
         result = response.getPayload();
         untried.forEach((group, endorsers) -> {
-            if (endorsers.remove(endorser)) {
+            if (endorsers.removeIf(each -> each.pkiId().equals(endorser.pkiId()))) {
                 Objects.requireNonNull(collected.get(group)).add(response.getEndorsement());
             }
         });

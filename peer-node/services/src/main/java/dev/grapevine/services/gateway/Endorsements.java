@@ -7,6 +7,7 @@ import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.plan.EndorsementPlan;
 import io.grpc.Context;
 import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +42,7 @@ record Endorsements(
         return directory
                 .of(proposed.channel(), inCall)
                 .thenCompose(endorsers -> organisations.isEmpty()
-                        ? byPolicy(proposed, endorsers)
+                        ? byPolicy(proposed, endorsers, inCall)
                         : byOrganisations(proposed, endorsers, organisations))
                 .thenApply(action -> EndorseResponse.newBuilder()
                         .setPreparedTransaction(PreparedTransaction.of(proposed.proposal(), action))
@@ -63,14 +64,25 @@ record Endorsements(
         return endorsers.stream().filter(endorser -> endorser.runs(chaincode)).toList();
     }
 
-    private CompletableFuture<ChaincodeEndorsedAction> byPolicy(Proposed proposed, List<VisiblePeer> endorsers) {
+    private CompletableFuture<ChaincodeEndorsedAction> byPolicy(
+            Proposed proposed, List<VisiblePeer> endorsers, Executor inCall) {
         return FirstEndorsement.ask(calls, proposed, candidates(proposed, endorsers))
-                .thenCompose(first -> {
-                    EndorsementPlan plan = plan(proposed, endorsers, first);
-                    EndorsementRound round = new EndorsementRound(calls, proposed, plan);
-                    round.add(first.endorser(), first.response());
-                    return round.collect();
-                });
+                .thenCompose(first -> currentPlan(proposed, endorsers, first, inCall)
+                        .thenCompose(plan -> {
+                            EndorsementRound round = new EndorsementRound(calls, proposed, plan);
+                            round.add(first.endorser(), first.response());
+                            return round.collect();
+                        }));
+    }
+
+    /** A new definition may have been committed during the first endorsement, and only later announcements match it. */
+    private CompletableFuture<EndorsementPlan> currentPlan(
+            Proposed proposed, List<VisiblePeer> endorsers, FirstEndorsement first, Executor inCall) {
+        try {
+            return CompletableFuture.completedFuture(plan(proposed, endorsers, first));
+        } catch (StatusRuntimeException noPlan) {
+            return directory.refresh(proposed.channel(), inCall).thenApply(current -> plan(proposed, current, first));
+        }
     }
 
     /** The peers that may see the proposal first: those of our own organisation, if it has endorsers. */

@@ -52,6 +52,12 @@ final class EndorserDirectory {
         if (last != null && last.isFreshAt(now)) {
             return CompletableFuture.completedFuture(sort(last.peers(), channel));
         }
+        return refresh(channel, executor);
+    }
+
+    /** Returns the endorsers as {@link #of} does, without the cache. */
+    CompletableFuture<List<VisiblePeer>> refresh(ServedChannel channel, Executor executor) {
+        Instant now = clock.instant();
         return peers.inChannel(channel.id())
                 .thenApplyAsync(
                         visible -> {
