@@ -175,6 +175,31 @@ public final class DevelopmentOrderer implements AutoCloseable {
                 clientCertificateHash);
     }
 
+    /** Orders an envelope as a Broadcast call would. */
+    public CompletableFuture<BroadcastResponse> submit(Envelope envelope) {
+        CompletableFuture<BroadcastResponse> response = new CompletableFuture<>();
+        thread.execute(() -> order(envelope, response::complete));
+        return response;
+    }
+
+    /**
+     * Holds back a channel's next block, so that all transactions until {@link #release} share it. They are acknowledged
+     * at once, and are lost if the orderer is closed first.
+     */
+    public CompletableFuture<Void> hold(ChannelId channel) {
+        return CompletableFuture.runAsync(served(channel)::hold, thread::execute);
+    }
+
+    /** Cuts the block that is held back. */
+    public CompletableFuture<Void> release(ChannelId channel) {
+        return CompletableFuture.runAsync(served(channel)::release, thread::execute);
+    }
+
+    private OrderingChannel served(ChannelId channel) {
+        return Optional.ofNullable(channels.get(channel.name()))
+                .orElseThrow(() -> new IllegalArgumentException("this orderer does not serve the channel " + channel));
+    }
+
     DeliverChain chainOf(ChannelId channel) {
         return chain(channel.name()).orElseThrow();
     }

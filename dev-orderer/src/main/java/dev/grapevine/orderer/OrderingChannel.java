@@ -7,12 +7,15 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,11 @@ final class OrderingChannel {
     private final Scheduler thread;
     private final Alarm timeout;
     private boolean closed;
+
+    /** The transactions of the block that is held back, or null. */
+    private @Nullable List<ByteString> held;
+
+    private long heldBytes;
 
     OrderingChannel(OrderedChain chain, SigningIdentity self, Scheduler thread) {
         this.chain = chain;
@@ -47,6 +55,8 @@ final class OrderingChannel {
         PendingEnvelope pending = new PendingEnvelope(submission.entry(), submission.size(), answer);
         if (refusal.isPresent()) {
             answer.accept(refusal.get());
+        } else if (held != null) {
+            answer.accept(addTo(held, submission));
         } else if (submission.isUpdate()) {
             configure(submission.envelope(), pending);
         } else {
@@ -55,12 +65,51 @@ final class OrderingChannel {
         }
     }
 
-    /** A configuration update gets a block of its own after everything that came before it. */
-    private void configure(Envelope envelope, PendingEnvelope update) {
+    /** Collects all further transactions for one block, and acknowledges them before they are on the disk. */
+    void hold() {
+        if (held != null) {
+            throw new IllegalStateException(
+                    "a block of channel " + chain.rules().channel() + " is already held back");
+        }
+        flush();
+        held = new ArrayList<>();
+        heldBytes = 0;
+    }
+
+    private BroadcastResponse addTo(List<ByteString> block, Submission submission) {
+        if (submission.isUpdate()) {
+            return unavailable("a block is held back, so the configuration cannot change");
+        }
+        if (heldBytes + submission.size() > chain.rules().batch().absoluteMaxBytes()) {
+            return unavailable("the block that is held back is full");
+        }
+        block.add(submission.entry());
+        heldBytes += submission.size();
+        return Responses.SUCCESS;
+    }
+
+    /** Writes the block that is held back, unless it is empty. After a failure the block is still held. */
+    void release() {
+        try {
+            if (held != null && !held.isEmpty()) {
+                chain.append(self, held);
+            }
+            held = null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void flush() {
         if (!cutter.isEmpty()) {
             write(cutter.cut());
         }
         armTimeout();
+    }
+
+    /** A configuration update gets a block of its own after everything that came before it. */
+    private void configure(Envelope envelope, PendingEnvelope update) {
+        flush();
         Verdict<BroadcastRules.Successor> successor = chain.rules().update(envelope);
         if (!successor.isAccepted()) {
             update.done().accept(Responses.of(Status.BAD_REQUEST, successor.rejection()));

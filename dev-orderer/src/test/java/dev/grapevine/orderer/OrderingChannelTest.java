@@ -4,6 +4,7 @@ import static dev.grapevine.orderer.OrdererFixture.CHANNEL;
 import static dev.grapevine.orderer.OrdererFixture.CONFIG_UPDATE;
 import static dev.grapevine.orderer.OrdererFixture.TRANSACTION;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
@@ -114,6 +115,32 @@ class OrderingChannelTest {
 
         assertThat(answers).containsExactly(Status.SERVICE_UNAVAILABLE, Status.SUCCESS);
         assertThat(chain.height()).isEqualTo(2);
+    }
+
+    @Test
+    void aHeldBlockAcknowledgesAtOnceAndOutlastsTheBatchLimits() {
+        order("earlier");
+        channel.hold();
+        List.of("a", "b", "c", "d").forEach(this::order);
+        time.runFor(Duration.ofMinutes(1));
+        assertThat(answers).hasSize(5).containsOnly(Status.SUCCESS);
+        assertThat(chain.height()).isEqualTo(2);
+
+        channel.release();
+
+        assertThat(chain.block(2).getData().getDataCount()).isEqualTo(4);
+    }
+
+    @Test
+    void aHeldBlockTakesNoConfigurationAndIsNotWrittenEmpty() {
+        channel.hold();
+        order(client, CONFIG_UPDATE, "3");
+        assertThatThrownBy(channel::hold).hasMessageContaining("already held back");
+
+        channel.release();
+
+        assertThat(answers).containsExactly(Status.SERVICE_UNAVAILABLE);
+        assertThat(chain.height()).isEqualTo(1);
     }
 
     private void order(String content) {
