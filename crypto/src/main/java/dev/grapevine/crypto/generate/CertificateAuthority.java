@@ -23,6 +23,9 @@ import org.bouncycastle.cert.X509CertificateHolder;
  * names. Not safe from several threads: its generator is not.
  */
 public final class CertificateAuthority {
+    /** The extension in which Fabric CA stores a user's attributes as JSON. */
+    public static final String ATTRIBUTES = "1.2.3.4.5.6.7.8.1";
+
     private final IssuedCertificate own;
     private final SubjectTemplate subjects;
     private final Validity validity;
@@ -140,6 +143,14 @@ public final class CertificateAuthority {
     /** A member's certificate with these organizational units, if any. */
     public IssuedCertificate issueIdentity(String commonName, List<String> units) {
         return template("", units, commonName).member(KeyUsage.digitalSignature).issue();
+    }
+
+    /** Issues a client's certificate with the given JSON in the extension {@link #ATTRIBUTES}. */
+    IssuedCertificate issueClient(String commonName, ByteString attributes) {
+        return template("", List.of(NodeRole.CLIENT.unit()), commonName)
+                .member(KeyUsage.digitalSignature)
+                .raw(ATTRIBUTES, attributes)
+                .issue();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.grapevine.crypto.generate;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -78,6 +79,16 @@ final class CertificateTemplate {
         return add(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
             KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
         }));
+    }
+
+    /** Adds an extension whose value is not ASN.1. */
+    CertificateTemplate raw(String oid, ByteString value) {
+        try {
+            certificate.addExtension(new ASN1ObjectIdentifier(oid), false, value.toByteArray());
+            return this;
+        } catch (IOException e) {
+            throw new UncheckedIOException("encoding to memory cannot fail", e);
+        }
     }
 
     private static GeneralName name(String name) {

@@ -35,7 +35,7 @@ record OrganisationFolder(OrganisationMaterial organisation, Path folder) {
         writeSecret(folder.resolve("priv_sk"), authority.own().keyPem());
     }
 
-    private void writeMember(Path members, MemberMaterial member) throws IOException {
+    void writeMember(Path members, MemberMaterial member) throws IOException {
         Path msp = members.resolve(member.name()).resolve("msp");
         copy(folder.resolve("msp"), msp);
         write(

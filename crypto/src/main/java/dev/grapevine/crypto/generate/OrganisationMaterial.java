@@ -1,5 +1,6 @@
 package dev.grapevine.crypto.generate;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.MspDirectory;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.proto.MspId;
@@ -55,15 +56,34 @@ public record OrganisationMaterial(
     public static List<MemberMaterial> extend(
             OrganisationSpec spec, Path base, Validity validity, RandomGenerator random) throws IOException {
         Path folder = spec.folder(base);
+        OrganisationMaterial added = members(
+                readAuthorities(spec, folder, validity, random), member -> !Files.exists(folder.resolve(member)));
+        new OrganisationFolder(added, folder).writeMembers();
+        return Stream.concat(added.nodes().stream(), added.users().stream()).toList();
+    }
+
+    /** Reads the CAs in an organisation's directory. The result has no members. */
+    public static OrganisationMaterial readAuthorities(
+            OrganisationSpec spec, Path folder, Validity validity, RandomGenerator random) throws IOException {
         CertificateAuthority authority = CertificateAuthority.read(
                 folder.resolve("ca"), spec.authorityName(), spec.subjects(), validity, random);
         CertificateAuthority tls = CertificateAuthority.read(
                 folder.resolve("tlsca"), "tls" + spec.authorityName(), spec.subjects(), validity, random);
-        OrganisationMaterial added = members(
-                new OrganisationMaterial(spec, authority, tls, List.of(), List.of()),
-                member -> !Files.exists(folder.resolve(member)));
-        new OrganisationFolder(added, folder).writeMembers();
-        return Stream.concat(added.nodes().stream(), added.users().stream()).toList();
+        return new OrganisationMaterial(spec, authority, tls, List.of(), List.of());
+    }
+
+    /**
+     * Issues a client and writes it into the organisation's directory, in place of any client of that name.
+     *
+     * @param attributes the JSON of {@link CertificateAuthority#ATTRIBUTES}
+     */
+    public void writeClient(Path folder, String commonName, ByteString attributes) throws IOException {
+        MemberMaterial client = new MemberMaterial(
+                commonName,
+                NodeRole.CLIENT,
+                authority.issueClient(commonName, attributes),
+                tlsAuthority.issueTls(commonName, List.of()));
+        new OrganisationFolder(this, folder).writeMember(folder.resolve("users"), client);
     }
 
     /** @param wanted tells by its folder whether a member is to be generated */
