@@ -35,6 +35,8 @@
     <module>peer-node/services</module>
     <module>dev-orderer</module>
     <module>peer-node</module>
+    <module>dev-network</module>
+    <module>dev-network/junit</module>
     <module>cluster/micrometer</module>
     <module>examples/channel-follower</module>
     <module>examples/job-scheduler</module>

@@ -24,6 +24,7 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-orderer</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-devnet</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><type>test-jar</type></dependency>
@@ -43,7 +44,8 @@
       <groupId>com.example</groupId><artifactId>claims-contract</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- The tests of the API read its classes. -->
+    <!-- The tests of the API read their classes. -->
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-micrometer</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency>

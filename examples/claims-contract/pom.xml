@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
-  <!-- A chaincode as anybody writes one for Fabric: it knows nothing of Grapevine. `java -jar target/claims-contract.jar` serves it. -->
+  <!-- A chaincode as anybody writes one for Fabric: only its test uses Grapevine. `java -jar target/claims-contract.jar` serves it. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>com.example</groupId>
   <artifactId>claims-contract</artifactId>
@@ -13,6 +13,7 @@
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <argLine>-XX:TieredStopAtLevel=1</argLine>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -50,7 +51,10 @@
           <execution>
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>
-            <configuration><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -62,4 +66,31 @@
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Your own project needs no profile for these. Here it lets `grapevine dev` build the contract before Grapevine's artifacts are installed. -->
+      <id>tests</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.grapevine</groupId>
+          <artifactId>grapevine-junit</artifactId>
+          <version>0.1.0-SNAPSHOT</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <version>5.14.0</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- ./grapevine builds the contract for its demo with this profile. -->
+      <id>command</id>
+      <properties><maven.test.skip>true</maven.test.skip></properties>
+    </profile>
+  </profiles>
 </project>

@@ -10,6 +10,7 @@ import dev.grapevine.cli.cluster.EventCommand;
 import dev.grapevine.cli.cluster.LeaseCommand;
 import dev.grapevine.cli.data.DataCommand;
 import dev.grapevine.cli.demo.DemoCommand;
+import dev.grapevine.cli.dev.DevCommand;
 import dev.grapevine.cli.inspect.InspectCommand;
 import dev.grapevine.cli.ledger.LedgerCommand;
 import dev.grapevine.cli.ledger.SnapshotCommand;
@@ -60,6 +61,7 @@ enum CommandGroup {
                         LeaseCommand.class);
             case DEVELOPMENT ->
                 List.of(
+                        DevCommand.class,
                         DemoCommand.class,
                         CryptoCommand.class,
                         OrdererCommand.class,

@@ -33,7 +33,7 @@ class CommandTest {
                         "Peer:\n  node ",
                         "Channels and ledgers:\n  channel ",
                         "Cluster:\n  cluster ",
-                        "Development:\n  demo ",
+                        "Development:\n  dev ",
                         "Other:\n  version ",
                         "  help ");
     }

@@ -22,6 +22,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ForkJoinPool;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.hyperledger.fabric.client.Contract;
+import org.hyperledger.fabric.client.Proposal;
+import org.hyperledger.fabric.client.Transaction;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +34,8 @@ class ApiTest {
     private static final List<ApiType> API = ApiType.all();
 
     private static final Pattern FOREIGN_API = Pattern.compile(
-            "(java|com\\.google\\.protobuf|org\\.hyperledger\\.fabric\\.protos)\\..*|io\\.micrometer\\..*Registry");
+            "(java|com\\.google\\.protobuf|org\\.hyperledger\\.fabric\\.(protos|client)|org\\.junit)\\..*"
+                    + "|io\\.micrometer\\..*Registry");
 
     /** Released versions have promised these members, although they name internal types. The list must not grow. */
     private static final Set<String> LEAKS =
@@ -46,6 +50,10 @@ class ApiTest {
             BackupResult.class,
             Block.class,
             ByteString.class,
+            Contract.class,
+            Proposal.class,
+            Proposal.Builder.class,
+            Transaction.class,
             Duration.class,
             Files.class,
             ForkJoinPool.class,

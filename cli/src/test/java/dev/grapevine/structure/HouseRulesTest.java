@@ -78,7 +78,21 @@ class HouseRulesTest {
                     "services",
                     List.of("proto", "crypto", "comm", "discovery", "state", "ledger", "chaincode", "node", "cluster")),
             entry("orderer", List.of("proto", "crypto", "comm", "node", "services")),
-            entry("peer", BELOW_PEER));
+            entry("peer", BELOW_PEER),
+            entry(
+                    "devnet",
+                    List.of(
+                            "proto",
+                            "crypto",
+                            "comm",
+                            "channel",
+                            "ledger",
+                            "chaincode",
+                            "node",
+                            "services",
+                            "orderer",
+                            "peer")),
+            entry("junit", List.of("proto", "devnet")));
 
     private static final String[] PROTOCOL_MODULES = {
         "dev.grapevine.data..",

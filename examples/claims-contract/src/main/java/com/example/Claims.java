@@ -1,5 +1,6 @@
 package com.example;
 
+import java.nio.charset.StandardCharsets;
 import org.hyperledger.fabric.contract.Context;
 import org.hyperledger.fabric.contract.ContractInterface;
 import org.hyperledger.fabric.contract.annotation.Contract;
@@ -20,6 +21,7 @@ public final class Claims implements ContractInterface {
             throw new ChaincodeException(name + " belongs to " + current);
         }
         context.getStub().putStringState(name, owner);
+        context.getStub().setEvent("claimed", name.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The owner of a name; empty while the name is free. */

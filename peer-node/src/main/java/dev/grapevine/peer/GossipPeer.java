@@ -1,6 +1,7 @@
 package dev.grapevine.peer;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -21,6 +22,7 @@ import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.admin.PeerAdmin;
@@ -33,6 +35,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
@@ -81,6 +84,16 @@ public final class GossipPeer extends GossipMember {
      * @param meters receives the metrics; {@link Meters#NONE} discards them
      */
     public static GossipPeer create(PeerOptions options, NodeResources resources, Meters meters) {
+        return create(options, resources, meters, UnaryOperator.identity());
+    }
+
+    /** Creates a peer whose clients reach its chaincodes through a decorator, which is applied once during the start. */
+    @Internal
+    public static GossipPeer create(
+            PeerOptions options,
+            NodeResources resources,
+            Meters meters,
+            UnaryOperator<ApplicationChaincodes> decorator) {
         ConfiguredTrust trust = new ConfiguredTrust(
                 options.nodeOptions().msp(), options.nodeOptions().provider());
         return new GossipPeer(new NodeRuntime<>(
@@ -89,7 +102,8 @@ public final class GossipPeer extends GossipMember {
                 trust.crypto(),
                 resources,
                 meters,
-                (runtime, transport) -> new PeerParts(options, trust, resources, meters, runtime, transport)));
+                (runtime, transport) ->
+                        new PeerParts(options, trust, resources, meters, runtime, transport, decorator)));
     }
 
     /** Joins a channel with its genesis block. The result is the channel's ID or the reason for a refusal. */

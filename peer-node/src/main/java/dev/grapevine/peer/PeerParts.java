@@ -2,6 +2,7 @@ package dev.grapevine.peer;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
+import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -48,6 +49,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,7 +80,8 @@ final class PeerParts implements NodeParts {
             NodeResources resources,
             Meters meters,
             NodeRuntime<PeerParts> runtime,
-            GrpcTransport transport)
+            GrpcTransport transport,
+            UnaryOperator<ApplicationChaincodes> decorator)
             throws IOException {
         this.options = options;
         this.resources = resources;
@@ -119,7 +122,7 @@ final class PeerParts implements NodeParts {
         runtime.atEnd(operations::close);
         admin = new LocalAdmin(
                 channels.open(), channels, reports, chaincodes::statuses, operations, resources.services());
-        services = forClients.all(chaincodes, admin, transport.tlsCertificateHash());
+        services = forClients.all(decorator.apply(chaincodes), admin, transport.tlsCertificateHash());
     }
 
     private static void adoptShadow(PeerOptions options) throws IOException {

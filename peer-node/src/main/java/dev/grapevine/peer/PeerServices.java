@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
+import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.hosting.ChaincodeHost;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.cluster.Roster;
@@ -96,7 +97,8 @@ record PeerServices(
     }
 
     /** @param tlsCertificateHash of the certificate that the peer's server presents */
-    List<ServerServiceDefinition> all(HostedChaincodes chaincodes, PeerAdmin admin, ByteString tlsCertificateHash) {
+    List<ServerServiceDefinition> all(
+            ApplicationChaincodes chaincodes, PeerAdmin admin, ByteString tlsCertificateHash) {
         ServiceSettings settings = options.serviceSettings();
         ServedChannels channels = administration.open();
         VisiblePeers peers = new GossipedPeers(node, runtime.calls(), resources.services());
@@ -132,7 +134,7 @@ record PeerServices(
         return services;
     }
 
-    private EndorserService endorser(HostedChaincodes chaincodes, int concurrency) {
+    private EndorserService endorser(ApplicationChaincodes chaincodes, int concurrency) {
         ServiceSettings settings = options.serviceSettings();
         Optional<Duration> window =
                 settings.chaincode().checksTime() ? Optional.of(settings.authenticationTimeWindow()) : Optional.empty();

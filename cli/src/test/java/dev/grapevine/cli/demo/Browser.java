@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Chromium without a window, with one page open, driven by the DevTools protocol. */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
     private static final String LISTENING = "DevTools listening on ws://";
     private static final int PATIENCE_SECONDS = 60;
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,7 +42,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Where Chromium is, if it is on the path. */
-    static Optional<Path> installed() {
+    public static Optional<Path> installed() {
         return Pattern.compile(Pattern.quote(File.pathSeparator))
                 .splitAsStream(System.getenv().getOrDefault("PATH", ""))
                 .flatMap(folder -> Stream.of("chromium", "chromium-browser", "google-chrome")
@@ -51,7 +51,7 @@ final class Browser implements AutoCloseable {
                 .findFirst();
     }
 
-    static Browser open(Path chromium, Path profile, String url) throws IOException, InterruptedException {
+    public static Browser open(Path chromium, Path profile, String url) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 chromium.toString(),
                 "--headless",
@@ -99,7 +99,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** The text that a user reads in the first element that a selector of CSS finds; empty if there is none. */
-    String text(String selector) throws IOException {
+    public String text(String selector) throws IOException {
         CompletableFuture<String> answer = answers.next();
         CompletableFuture<WebSocket> unused = page.sendText(
                 JSON.writeValueAsString(Map.of(

@@ -24,6 +24,17 @@ public final class Ports {
 
     private Ports() {}
 
+    /** Returns the first of several consecutive ports that were free a moment ago. */
+    public static int freeRun(int length) throws IOException {
+        int first = free();
+        for (int offset = 1; offset < length; offset++) {
+            if (free() != first + offset) {
+                return freeRun(length);
+            }
+        }
+        return first;
+    }
+
     /**
      * A port that was free a moment ago; another one each time.
      *

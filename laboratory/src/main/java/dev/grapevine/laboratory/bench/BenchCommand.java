@@ -28,7 +28,13 @@ import picocli.CommandLine.Parameters;
             "Without a scenario, it lists the scenarios. A run takes one to three minutes."
                     + " docs/performance.md explains the results."
         },
-        subcommands = {ValidateCommand.class, ChannelsCommand.class, HistoryCommand.class, ProcessesCommand.class},
+        subcommands = {
+            ValidateCommand.class,
+            ChannelsCommand.class,
+            HistoryCommand.class,
+            ProcessesCommand.class,
+            DevBenchCommand.class
+        },
         mixinStandardHelpOptions = true)
 public final class BenchCommand implements Callable<Integer> {
     private static final int MAX_PEERS = 200;

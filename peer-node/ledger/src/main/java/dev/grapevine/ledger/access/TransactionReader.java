@@ -33,7 +33,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * Makes a record of an entry of a block. Clients can submit what they like, and no transaction may end the streams of a program: a part
  * that does not parse is taken for an empty one.
  */
-final class TransactionReader {
+public final class TransactionReader {
     private TransactionReader() {}
 
     static CommittedTransaction read(ByteString entry, Height place, TxValidationCode code) {
@@ -45,10 +45,7 @@ final class TransactionReader {
         ChaincodeActionPayload invocation = header.getType() == HeaderType.ENDORSER_TRANSACTION_VALUE
                 ? invocation(part(payload.getData(), Transaction.getDefaultInstance()))
                 : ChaincodeActionPayload.getDefaultInstance();
-        ChaincodeAction action = part(
-                part(invocation.getAction().getProposalResponsePayload(), ProposalResponsePayload.getDefaultInstance())
-                        .getExtension(),
-                ChaincodeAction.getDefaultInstance());
+        ChaincodeAction action = action(invocation);
         String id = TransactionParser.id(entry).toStringUtf8();
         List<KeyRead> reads = new ArrayList<>();
         List<KeyWrite> writes = new ArrayList<>();
@@ -74,6 +71,21 @@ final class TransactionReader {
                 List.copyOf(writes),
                 event(action, id, place),
                 entry);
+    }
+
+    /** Returns the value that the chaincode has returned in a transaction. */
+    public static ByteString result(ByteString entry) {
+        Payload payload = part(part(entry, Envelope.getDefaultInstance()).getPayload(), Payload.getDefaultInstance());
+        return action(invocation(part(payload.getData(), Transaction.getDefaultInstance())))
+                .getResponse()
+                .getPayload();
+    }
+
+    private static ChaincodeAction action(ChaincodeActionPayload invocation) {
+        return part(
+                part(invocation.getAction().getProposalResponsePayload(), ProposalResponsePayload.getDefaultInstance())
+                        .getExtension(),
+                ChaincodeAction.getDefaultInstance());
     }
 
     private static ChaincodeActionPayload invocation(Transaction transaction) {

@@ -9,10 +9,10 @@ import org.hyperledger.fabric.protos.peer.Transaction;
 import org.hyperledger.fabric.protos.peer.TransactionAction;
 
 /** Puts a transaction together for its creator to sign. */
-final class PreparedTransaction {
+public final class PreparedTransaction {
     private PreparedTransaction() {}
 
-    static Envelope of(UnpackedProposal proposal, ChaincodeEndorsedAction action) {
+    public static Envelope of(UnpackedProposal proposal, ChaincodeEndorsedAction action) {
         ChaincodeActionPayload payload = ChaincodeActionPayload.newBuilder()
                 .setChaincodeProposalPayload(proposal.payload())
                 .setAction(action)

@@ -26,6 +26,21 @@ class ResultDifferenceTest {
     }
 
     @Test
+    void theDetailsNameTheKeyAndShowWhereLongValuesPart() {
+        String common = "x".repeat(1000);
+        String context = "…" + "x".repeat(40);
+
+        assertThat(ResultDifference.inDetail(
+                        result("", changes(7, common + "1\n")), result("", changes(6, common + "2"))))
+                .isEqualTo(
+                        "the reads of assets (version of key \"a\": 7:0 versus 6:0), the writes of assets (key \"a\": "
+                                + context + "1\\u000a versus " + context + "2)");
+        assertThat(ResultDifference.inDetail(
+                        result(""), result("", ChaincodeChanges.of("log").write("line", "{\"n\":1}"))))
+                .isEqualTo("the writes of log (key \"line\": nothing versus {\"n\":1})");
+    }
+
+    @Test
     void tellsAPeerThatIsBehindFromAChaincodeThatRollsDice() {
         ByteString result = result("", changes(7, "blue"));
 

@@ -38,6 +38,11 @@ public final class ClientText {
                         .collect(Collectors.joining()));
     }
 
+    /** Shows a value or an argument. Its quotation marks stay, so that JSON remains readable. */
+    public static String value(ByteString value) {
+        return value.isEmpty() ? "\"\"" : of(value).replace("\\u0022", "\"");
+    }
+
     public static String quoted(ByteString text) {
         return '"' + of(text) + '"';
     }

@@ -1,0 +1,150 @@
+package dev.grapevine.cli.dev;
+
+import com.google.common.base.Joiner;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.node.LogbackLevels;
+import dev.grapevine.cli.node.Signals;
+import dev.grapevine.devnet.DevNetwork;
+import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.contract.RunningContract;
+import dev.grapevine.devnet.layout.ClientFiles;
+import dev.grapevine.devnet.layout.Layout;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Runs a development network in the foreground. */
+@Command(
+        name = "dev",
+        description = {
+            "Run a whole Fabric network in one process, and deploy and reload a contract on it.",
+            "The network has the ports, names and directory layout of Fabric's test-network, and listens on the loopback interface only. It prints each transaction, and runs until Ctrl-C."
+        },
+        mixinStandardHelpOptions = true)
+public final class DevCommand implements Runnable {
+    /** The page has port 7080 if the orderer has 7050. */
+    private static final int PAGE_DISTANCE = 30;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private NetworkOptions options = new NetworkOptions();
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            defaultValue = ".grapevine",
+            description = "The directory for keys, ledgers and connection profiles (${DEFAULT-VALUE}).")
+    private Path directory;
+
+    @Option(names = "--reset", description = "Delete the ledgers before the start. The keys stay.")
+    private boolean reset;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            defaultValue = "7050",
+            description = "The orderer's port (${DEFAULT-VALUE}). All other ports move with it.")
+    private int port;
+
+    @Option(names = "--no-reload", description = "Do not rebuild a contract when its sources change.")
+    private boolean noReload;
+
+    @Override
+    public void run() {
+        // The network's own lines say what the peers would warn about.
+        new LogbackLevels().activate(System.getenv().getOrDefault("GRAPEVINE_LOG_LEVEL", "error"));
+        Thread main = Thread.currentThread();
+        AtomicBoolean stopping = new AtomicBoolean();
+        Signals.onTermination(() -> {
+            if (stopping.getAndSet(true)) {
+                System.exit(CommandLine.ExitCode.SOFTWARE);
+            }
+            main.interrupt();
+        });
+        try {
+            serve(builder());
+        } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+            if (!stopping.get()) {
+                throw new CommandFailure(Printable.reason(e));
+            }
+        }
+    }
+
+    private DevNetworkBuilder builder() {
+        DevNetworkBuilder builder =
+                DevNetwork.builder().directory(directory).port(port).output(this::print);
+        options.applyTo(builder);
+        if (reset) {
+            builder.reset();
+        }
+        return noReload ? builder : builder.reloading();
+    }
+
+    private void serve(DevNetworkBuilder builder) throws IOException {
+        try (DevNetwork network = builder.start();
+                LedgerPage page = LedgerPage.start(network, port + PAGE_DISTANCE)) {
+            print(summary(network, page));
+            new CountDownLatch(1).await();
+        } catch (InterruptedException signal) {
+            print("The network has stopped, and its ledgers stay in " + directory + ".");
+        }
+    }
+
+    private static String summary(DevNetwork network, LedgerPage page) {
+        Layout layout = network.layout();
+        List<String> lines = new ArrayList<>();
+        lines.add(row("orderer", layout.orderer().endpoint()));
+        layout.organisations().forEach(each -> lines.add(row("peer", each.endpoint() + " of " + each.mspId())));
+        layout.channels()
+                .forEach(each ->
+                        lines.add(row("channel", each + " of " + Joiner.on(", ").join(layout.members(each)))));
+        lines.add(row("keys", layout.root().resolve("organizations")));
+        lines.add(row("web page", page.url()));
+        for (RunningContract contract : network.contracts()) {
+            ChannelId channel = contract.channels().get(0);
+            String name = contract.spec().name();
+            lines.add(usage(
+                    layout,
+                    channel,
+                    "call " + name,
+                    "chaincode invoke -c " + channel + " -n " + name + " FUNCTION ARGUMENT..."));
+        }
+        if (network.contracts().isEmpty()) {
+            lines.add(usage(
+                    layout,
+                    layout.channel(DevNetwork.CHANNEL),
+                    "use the network",
+                    "channel info -c " + DevNetwork.CHANNEL));
+        }
+        lines.add("The network is ready. Ctrl-C stops it.");
+        return String.join("\n", lines);
+    }
+
+    private static String row(String label, Object value) {
+        return "%-9s %s".formatted(label, value);
+    }
+
+    private static String usage(Layout layout, ChannelId channel, String goal, String command) {
+        return "To " + goal + ", run this in another terminal:\n  . "
+                + ClientFiles.forShell(layout.variables(layout.members(channel).get(0))) + "\n  grapevine " + command;
+    }
+
+    private void print(String text) {
+        spec.commandLine().getOut().println(text);
+        spec.commandLine().getOut().flush();
+    }
+}

@@ -1,0 +1,119 @@
+package dev.grapevine.cli.dev;
+
+import com.google.common.collect.Maps;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Input;
+import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.devnet.DevContract;
+import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.ledger.state.StateDatabase;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the YAML file that describes a development network. Its paths are relative to the file, and an unknown key is an error. */
+record NetworkFile(Path file) {
+    void applyTo(DevNetworkBuilder builder) {
+        Map<String, Item> top = parse().members("organisations", "channels", "users", "contracts", "stateDatabase");
+        top.forEach((key, item) -> {
+            switch (key) {
+                case "organisations" -> builder.organisations(item.texts());
+                case "channels" -> item.members().forEach((name, members) -> builder.channel(name, members.texts()));
+                case "users" -> item.members().forEach((name, attributes) -> addUser(builder, name, attributes));
+                case "contracts" ->
+                    item.members().forEach((name, contract) -> builder.contract(contract(name, contract)));
+                default -> builder.stateDatabase(database(item));
+            }
+        });
+    }
+
+    private Item parse() {
+        try {
+            return new Item(YamlText.parse(Input.read(file)), file.toString());
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(file + " " + e.getMessage());
+        }
+    }
+
+    private static StateDatabase database(Item item) {
+        return switch (item.text().toLowerCase(Locale.ROOT)) {
+            case "couchdb" -> StateDatabase.COUCHDB;
+            case "leveldb", "goleveldb" -> StateDatabase.LEVELDB;
+            default -> throw item.error("must be couchdb or leveldb");
+        };
+    }
+
+    private static void addUser(DevNetworkBuilder builder, String name, Item attributes) {
+        String[] parts = name.split("@", 2);
+        if (parts.length < 2) {
+            throw attributes.error("names no organisation; write it like alice@Org1");
+        }
+        builder.user(parts[0], parts[1], Maps.transformValues(attributes.members(), Item::text));
+    }
+
+    private DevContract contract(String name, Item item) {
+        Map<String, Item> settings = item.members("directory", "policy", "collections", "channels", "debug");
+        Item directory = settings.remove("directory");
+        if (directory == null) {
+            throw item.error("has no directory");
+        }
+        DevContract contract = DevContract.ofDirectory(name, file.resolveSibling(directory.text()));
+        for (Map.Entry<String, Item> setting : settings.entrySet()) {
+            Item value = setting.getValue();
+            contract = switch (setting.getKey()) {
+                case "policy" -> contract.withPolicy(value.text());
+                case "collections" -> contract.withCollections(file.resolveSibling(value.text()));
+                case "channels" -> contract.withChannels(value.texts());
+                default -> value.flag() ? contract.withDebugger() : contract;
+            };
+        }
+        return contract;
+    }
+
+    /** A value, and its place in the file. A key without a value counts as an empty list or mapping. */
+    private record Item(@Nullable Object value, String place) {
+        /** @param allowed the possible keys; none allows any */
+        Map<String, Item> members(String... allowed) {
+            if (!(Objects.requireNonNullElse(value, Map.of()) instanceof Map<?, ?> mapping)) {
+                throw error("must be a mapping of names to values");
+            }
+            Map<String, Item> members = new LinkedHashMap<>();
+            mapping.forEach((key, content) -> {
+                Item member = new Item(content, place + ": " + key);
+                if (allowed.length > 0 && !List.of(allowed).contains(String.valueOf(key))) {
+                    throw member.error("is not a known key; the keys are " + String.join(", ", allowed));
+                }
+                members.put(String.valueOf(key), member);
+            });
+            return members;
+        }
+
+        String[] texts() {
+            if (Objects.requireNonNullElse(value, List.of()) instanceof List<?> list) {
+                return list.stream()
+                        .map(element -> new Item(element, place + ": each element").text())
+                        .toArray(String[]::new);
+            }
+            throw error("must be a list, such as [one, two]");
+        }
+
+        String text() {
+            if (value instanceof String text) {
+                return text;
+            }
+            throw error("must be a text");
+        }
+
+        boolean flag() {
+            return YamlText.flag(text()).orElseThrow(() -> error("must be true or false"));
+        }
+
+        CommandFailure error(String predicate) {
+            return new CommandFailure(place + " " + predicate);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.grapevine.cli.dev;
+
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.devnet.DevContract;
+import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.ledger.state.StateDatabase;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options that describe the members and the contract of a development network. They add to those of a file. */
+final class NetworkOptions {
+    private static final Pattern USER = Pattern.compile("([^@:]+)@([^@:]+)(?::(.+))?");
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "CONTRACT",
+            description = "The directory of a Go, Node.js or Java contract.")
+    private @Nullable Path contract;
+
+    @Option(
+            names = {"-n", "--chaincode", "--name"},
+            paramLabel = "NAME",
+            description = "The contract's name; by default that of its directory.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--policy",
+            paramLabel = "POLICY",
+            description = "The contract's endorsement policy; by default a majority of the organisations.")
+    private @Nullable String policy;
+
+    @Option(
+            names = "--collections",
+            paramLabel = "FILE",
+            description =
+                    "The contract's private data collections; by default its collections_config.json, if that exists.")
+    private @Nullable Path collections;
+
+    @Option(
+            names = "--debug",
+            description =
+                    "Wait for you to start the first organisation's contract in a debugger, and let transactions run without a limit.")
+    private boolean debug;
+
+    @Option(names = "--orgs", paramLabel = "NAME", split = ",", description = "The organisations (Org1,Org2).")
+    private List<String> organisations = new ArrayList<>();
+
+    @Option(
+            names = {"-c", "--channel"},
+            paramLabel = "NAME",
+            description = "A further channel of all organisations, or of some as in trade=Org1,Org3. Repeatable.")
+    private List<String> channels = new ArrayList<>();
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME@ORG[:KEY=VALUE,...]",
+            description = "A further client, with the attributes of its certificate. Repeatable.")
+    private List<String> users = new ArrayList<>();
+
+    @Option(
+            names = "--state-database",
+            paramLabel = "leveldb|couchdb",
+            description = "The state database whose behaviour the peers have (couchdb, which allows rich queries).")
+    private @Nullable StateDatabase database;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "A YAML file with organisations, channels, users and any number of contracts.")
+    private @Nullable Path file;
+
+    /** @throws IllegalArgumentException if an option or the file has a mistake */
+    void applyTo(DevNetworkBuilder builder) {
+        if (file != null) {
+            new NetworkFile(file).applyTo(builder);
+        }
+        if (!organisations.isEmpty()) {
+            builder.organisations(organisations.toArray(String[]::new));
+        }
+        for (String channel : channels) {
+            String[] parts = channel.split("=", 2);
+            builder.channel(parts[0], parts.length == 1 ? new String[0] : parts[1].split(",", -1));
+        }
+        users.forEach(user -> addUser(builder, user));
+        if (database != null) {
+            builder.stateDatabase(database);
+        }
+        if (contract != null) {
+            builder.contract(contractIn(contract));
+        } else if (name != null || policy != null || collections != null || debug) {
+            throw new WrongUsage(
+                    "the contract's directory is missing; --chaincode, --policy, --collections and --debug need it");
+        }
+    }
+
+    private static void addUser(DevNetworkBuilder builder, String text) {
+        Matcher user = USER.matcher(text);
+        WrongUsage wrong = new WrongUsage(
+                "'" + text + "' is not a valid --user; write it like alice@Org1 or alice@Org1:role=auditor,level=2");
+        if (!user.matches()) {
+            throw wrong;
+        }
+        Map<String, String> attributes = new HashMap<>();
+        for (String attribute :
+                user.group(3) == null ? new String[0] : user.group(3).split(",", -1)) {
+            String[] parts = attribute.split("=", 2);
+            if (parts.length < 2 || parts[0].isBlank() || attributes.put(parts[0].strip(), parts[1]) != null) {
+                throw wrong;
+            }
+        }
+        builder.user(user.group(1), user.group(2), attributes);
+    }
+
+    private DevContract contractIn(Path directory) {
+        String ofDirectory = String.valueOf(
+                        directory.toAbsolutePath().normalize().getFileName())
+                .replaceAll("[^A-Za-z0-9_]+", "-");
+        DevContract described = DevContract.ofDirectory(name == null ? ofDirectory : name, directory);
+        if (policy != null) {
+            described = described.withPolicy(policy);
+        }
+        if (collections != null) {
+            described = described.withCollections(collections);
+        }
+        return debug ? described.withDebugger() : described;
+    }
+}

@@ -1,0 +1,122 @@
+package dev.grapevine.junit;
+
+import dev.grapevine.devnet.DevContract;
+import dev.grapevine.devnet.DevNetwork;
+import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.proto.api.PublicApi;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
+import org.hyperledger.fabric.client.Contract;
+import org.hyperledger.fabric.client.Gateway;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Runs a {@link DevNetwork} for tests of JUnit 5 or later, and connects Fabric's Java client to it. In a static field, the
+ * extension gives all tests of the class one network. In an instance field, it gives each test a new one.
+ *
+ * <pre>
+ * &#64;RegisterExtension
+ * static final FabricNetwork FABRIC = FabricNetwork.of(DevContract.ofClassPath("claims"));
+ *
+ * &#64;Test
+ * void aNameCanBeClaimed() throws Exception {
+ *     FABRIC.contract("claims").submitTransaction("claim", "moon", "alice");
+ * }
+ * </pre>
+ */
+@PublicApi
+public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+    /** @param scopes the IDs of the running classes and tests; the network stops when the last has ended */
+    private record Run(Set<String> scopes, DevNetwork network, Gateways gateways) {}
+
+    private final DevNetworkBuilder builder;
+    private @Nullable Run run;
+
+    private FabricNetwork(DevNetworkBuilder builder) {
+        this.builder = builder;
+    }
+
+    /** Creates an extension with Org1, Org2 and {@code mychannel}. */
+    public static FabricNetwork of(DevContract contract) {
+        return of(DevNetwork.builder().contract(contract));
+    }
+
+    /** Creates an extension with other organisations, channels, users or contracts. */
+    public static FabricNetwork of(DevNetworkBuilder builder) {
+        return new FabricNetwork(builder);
+    }
+
+    /** Returns the running network, which holds back blocks, explains transactions, and saves and restores the ledgers. */
+    public DevNetwork network() {
+        return run().network();
+    }
+
+    /** Returns a user's connection to the peer of its organisation. The extension closes it, and it stays usable after a restore. */
+    public Gateway gateway(String user, String organisation) {
+        return run().gateways().of(network().user(user, organisation));
+    }
+
+    /** Returns a contract in {@code mychannel}, for {@code User1} of the first organisation. */
+    public Contract contract(String name) {
+        return contract(name, Organisation.USER, network().organisations().get(0));
+    }
+
+    /** Returns a contract in {@code mychannel}, for any user. */
+    public Contract contract(String name, String user, String organisation) {
+        return gateway(user, organisation).getNetwork(DevNetwork.CHANNEL).getContract(name);
+    }
+
+    private synchronized Run run() {
+        if (run == null) {
+            throw new IllegalStateException(
+                    "the network is not running; mark the field with @RegisterExtension, and use it in a test or its setup");
+        }
+        return run;
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException {
+        enter(context);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws IOException {
+        enter(context);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws IOException {
+        leave(context);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws IOException {
+        leave(context);
+    }
+
+    private synchronized void enter(ExtensionContext context) throws IOException {
+        if (run == null) {
+            run = new Run(new HashSet<>(), builder.start(), new Gateways());
+        }
+        run.scopes().add(context.getUniqueId());
+    }
+
+    private synchronized void leave(ExtensionContext context) throws IOException {
+        Run ending = run;
+        if (ending != null
+                && ending.scopes().remove(context.getUniqueId())
+                && ending.scopes().isEmpty()) {
+            run = null;
+            try (DevNetwork network = ending.network()) {
+                ending.gateways().close();
+            }
+        }
+    }
+}

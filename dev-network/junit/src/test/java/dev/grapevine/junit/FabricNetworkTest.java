@@ -1,0 +1,136 @@
+package dev.grapevine.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.grapevine.devnet.DevContract;
+import dev.grapevine.devnet.DevNetwork;
+import dev.grapevine.devnet.HeldBlock;
+import dev.grapevine.devnet.SavedState;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.hyperledger.fabric.client.Contract;
+import org.hyperledger.fabric.client.EndorseException;
+import org.hyperledger.fabric.client.SubmittedTransaction;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("system")
+class FabricNetworkTest {
+    private static final List<String> OUTPUT = new CopyOnWriteArrayList<>();
+
+    @RegisterExtension
+    static final FabricNetwork FABRIC = FabricNetwork.of(DevNetwork.builder()
+            .channel("side", "Org2")
+            .user("alice", "Org2")
+            .contract(DevContract.ofClassPath("test", TestChaincode.class)
+                    .withChannels("mychannel")
+                    .withCollections(Path.of("src/test/resources/collections.json")))
+            .output(OUTPUT::add));
+
+    private final Contract org1 = FABRIC.contract("test");
+    private final Contract org2 = FABRIC.contract("test", "alice", "Org2");
+
+    @Test
+    void eachOrganisationSeesTheOthersCommitAtOnceAndEachTransactionIsOneLine() throws Exception {
+        for (int round = 0; round < 10; round++) {
+            org1.submitTransaction("swap", "line\nbreak", "v" + round);
+            assertThat(org2.evaluateTransaction("get", "line\nbreak"))
+                    .asString()
+                    .isEqualTo("v" + round);
+        }
+
+        assertThat(OUTPUT)
+                .filteredOn(line -> line.endsWith(":0 VALID test swap(line\\u000abreak, v1) -> v0"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aHeldBlockForcesAConflictThatIsExplained() throws Exception {
+        SubmittedTransaction first;
+        SubmittedTransaction second;
+        try (HeldBlock block = FABRIC.network().holdBlock("mychannel")) {
+            first = org1.newProposal("swap")
+                    .addArguments("seat", "ann")
+                    .build()
+                    .endorse()
+                    .submitAsync();
+            second = org2.newProposal("swap")
+                    .addArguments("seat", "bob")
+                    .build()
+                    .endorse()
+                    .submitAsync();
+            assertThat(org1.evaluateTransaction("get", "seat")).isEmpty();
+        }
+
+        assertThat(first.getStatus().isSuccessful()).isTrue();
+        assertThat(second.getStatus().getCode()).isEqualTo(TxValidationCode.MVCC_READ_CONFLICT);
+        String reason = FABRIC.network().explain(second.getTransactionId());
+        assertThat(reason).contains("\"seat\"", "same block", first.getTransactionId());
+        assertThat(OUTPUT).anyMatch(line -> line.endsWith(":1 MVCC_READ_CONFLICT test swap(seat, bob): " + reason));
+    }
+
+    @Test
+    void aSavedStateReturnsWithItsPrivateDataAsOftenAsNeeded() throws Exception {
+        org1.submitTransaction("putPrivate", "price", "saved");
+        HeldBlock forgotten = FABRIC.network().holdBlock("mychannel");
+        org1.newProposal("swap")
+                .addArguments("colour", "saved")
+                .build()
+                .endorse()
+                .submitAsync();
+        SavedState saved = FABRIC.network().save();
+        forgotten.close();
+
+        for (int round = 0; round < 2; round++) {
+            org1.submitTransaction("putPrivate", "price", "later");
+            assertThat(org2.submitTransaction("swap", "colour", "later"))
+                    .asString()
+                    .isEqualTo("saved");
+            FABRIC.network().restore(saved);
+            assertThat(org2.evaluateTransaction("getPrivate", "price"))
+                    .asString()
+                    .isEqualTo("saved");
+        }
+    }
+
+    @Test
+    void organisationsThatDisagreeAreToldWhere() {
+        assertThatThrownBy(() -> org1.submitTransaction("putOrganisation", "who"))
+                .isInstanceOf(EndorseException.class);
+
+        assertThat(OUTPUT)
+                .contains(
+                        "mychannel MISMATCH test putOrganisation(who): Org1 and Org2 differ in the writes of test (key \"who\": Org1MSP versus Org2MSP)");
+    }
+
+    @Test
+    void aFailedProposalIsPrinted() {
+        assertThatThrownBy(() -> org2.submitTransaction("fly")).isInstanceOf(EndorseException.class);
+
+        assertThat(OUTPUT).contains("mychannel FAILED test fly() at Org2: unknown function fly");
+    }
+
+    @Test
+    void aCrashedContractIsStartedAgain() throws Exception {
+        assertThatThrownBy(() -> org1.submitTransaction("crash")).isInstanceOf(EndorseException.class);
+
+        org1.submitTransaction("swap", "after", "crash");
+        assertThat(OUTPUT).contains("test Org1 | the contract exited with status 7");
+    }
+
+    @Nested
+    class InANestedClass {
+        @Test
+        void theSameNetworkHasItsFurtherChannelAndNoUnknownUsers() {
+            assertThat(FABRIC.network().ledger("side", "Org2").height()).isEqualTo(1);
+            assertThatThrownBy(() -> FABRIC.network().ledger("side", "Org1")).hasMessageContaining("not joined");
+            assertThatThrownBy(() -> FABRIC.gateway("alice", "Org1"))
+                    .hasMessageStartingWith("there is no user 'alice'");
+        }
+    }
+}

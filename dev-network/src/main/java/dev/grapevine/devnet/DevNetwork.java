@@ -1,0 +1,225 @@
+package dev.grapevine.devnet;
+
+import com.google.common.base.Preconditions;
+import com.google.common.io.Closer;
+import dev.grapevine.chaincode.launch.Directories;
+import dev.grapevine.devnet.contract.ContractSpec;
+import dev.grapevine.devnet.contract.Contracts;
+import dev.grapevine.devnet.contract.RunningContract;
+import dev.grapevine.devnet.layout.ClientFiles;
+import dev.grapevine.devnet.layout.Credentials;
+import dev.grapevine.devnet.layout.DataDirectory;
+import dev.grapevine.devnet.layout.Layout;
+import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.devnet.layout.Topology;
+import dev.grapevine.devnet.nodes.NodeSettings;
+import dev.grapevine.devnet.nodes.Nodes;
+import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.explain.Explanation;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Fabric network in this process: one peer for each organisation, and an orderer that cuts a block for each transaction.
+ * The nodes use TLS, and listen on the loopback interface only. All methods are thread-safe.
+ *
+ * <pre>{@code
+ * try (DevNetwork network = DevNetwork.builder().contract(DevContract.ofDirectory("basic", sources)).start()) {
+ *     runApplication(network.user("User1", "Org1"));
+ * }
+ * }</pre>
+ */
+@PublicApi
+public final class DevNetwork implements AutoCloseable {
+    /** The channel that every network has. */
+    public static final String CHANNEL = "mychannel";
+
+    private final Closer closer;
+    private final Layout layout;
+    private final DataDirectory data;
+    private final NodeSettings settings;
+    private final List<HeldBlock> heldBlocks = new ArrayList<>();
+    private @Nullable Nodes nodes;
+
+    private DevNetwork(DevNetworkBuilder.Plan plan, Closer closer) throws IOException {
+        this.closer = closer;
+        layout = Layout.of(
+                plan.topology(),
+                plan.directory().isPresent() ? plan.directory().get() : temporaryDirectory(closer),
+                plan.port());
+        data = closer.register(DataDirectory.open(layout.root()));
+        layout.requireFreePorts();
+        NodeResources resources = NodeResources.create();
+        closer.register(resources::close);
+        Contracts contracts =
+                closer.register(new Contracts(layout, data, resources, NodeSettings.UNLIMITED, plan.output()));
+        for (ContractSpec contract : plan.contracts()) {
+            contracts.add(contract, plan.reloading());
+        }
+        new Credentials(layout, data).complete();
+        if (plan.reset()) {
+            data.deleteState();
+        }
+        settings = new NodeSettings(layout, data.state(), plan.database(), contracts.all(), resources, plan.output());
+        nodes = Nodes.start(settings);
+        closer.register(this::stopNodes);
+        closer.register(contracts::stopLoading);
+        for (Organisation organisation : layout.organisations()) {
+            new ClientFiles(layout, organisation).write();
+        }
+        contracts.awaitStart(this::deploy);
+    }
+
+    public static DevNetworkBuilder builder() {
+        return new DevNetworkBuilder();
+    }
+
+    static DevNetwork start(DevNetworkBuilder.Plan plan) throws IOException {
+        Closer closer = Closer.create();
+        try {
+            return new DevNetwork(plan, closer);
+        } catch (IOException | RuntimeException | Error e) {
+            try (closer) {
+                throw e;
+            }
+        }
+    }
+
+    private static Path temporaryDirectory(Closer closer) throws IOException {
+        Path directory = Files.createTempDirectory("grapevine-dev").toAbsolutePath();
+        closer.register(() -> Directories.delete(directory));
+        return directory;
+    }
+
+    /** Returns the directory that has {@code organizations} in the layout of Fabric's {@code test-network}. */
+    public Path directory() {
+        return layout.root();
+    }
+
+    public List<String> organisations() {
+        return layout.topology().organisations();
+    }
+
+    /**
+     * Returns the connection settings of {@code Admin}, {@code User1} or an added user.
+     *
+     * @throws IllegalArgumentException if the organisation or the user is unknown
+     */
+    public DevUser user(String name, String organisation) {
+        Organisation owner = layout.organisation(organisation);
+        Topology.requireKnown("user", name, layout.users(owner));
+        return new DevUser(
+                owner.mspId().name(),
+                owner.certificate(name),
+                owner.key(name),
+                owner.endpoint().toString(),
+                owner.tlsCa());
+    }
+
+    /** Returns the ledger of an organisation's peer. It is valid until the next {@link #save} or {@link #restore}. */
+    public ChannelLedger ledger(String channel, String organisation) {
+        return nodes().peer(layout.organisation(organisation)).ledger(layout.channel(channel));
+    }
+
+    /**
+     * Returns why a committed transaction is invalid, or that it is valid. The wording is for people, and may change.
+     *
+     * @throws IllegalArgumentException if no channel has the transaction
+     */
+    public String explain(String transactionId) throws IOException {
+        for (ChannelId channel : layout.channels()) {
+            nodes().awaitCommits(channel);
+            ChannelLedger ledger = nodes().peer(layout.members(channel).get(0)).ledger(channel);
+            Optional<Explanation> found = Outcomes.await(ledger.explain(transactionId), "the ledger");
+            if (found.isPresent()) {
+                return found.get().reason();
+            }
+        }
+        throw new IllegalArgumentException("no channel has the transaction " + transactionId);
+    }
+
+    /**
+     * Holds back a channel's next block. All transactions until its {@link HeldBlock#close} are endorsed on the same state,
+     * so those that use the same keys conflict. Submit them without waiting for their commits.
+     */
+    public synchronized HeldBlock holdBlock(String channel) throws IOException {
+        HeldBlock block = new HeldBlock(nodes(), layout.channel(channel));
+        heldBlocks.removeIf(earlier -> !earlier.isHeld());
+        heldBlocks.add(block);
+        return block;
+    }
+
+    /** Copies all ledgers. The nodes restart for this, which releases held blocks and ends event streams. The contracts keep running. */
+    public synchronized SavedState save() throws IOException {
+        try (Closeable stopped = suspendNodes()) {
+            return new SavedState(data.saveState());
+        }
+    }
+
+    /** Returns all ledgers to a saved state. The nodes restart as they do for {@link #save}. */
+    public synchronized void restore(SavedState saved) throws IOException {
+        try (Closeable stopped = suspendNodes()) {
+            data.restoreState(saved.directory());
+        }
+    }
+
+    /** Stops the nodes, and returns the task that starts them again. */
+    private Closeable suspendNodes() throws IOException {
+        Preconditions.checkState(nodes != null, "the network has stopped");
+        stopNodes();
+        return () -> nodes = Nodes.start(settings);
+    }
+
+    /** The orderer has acknowledged the transactions of held blocks, so these blocks are written first. */
+    private synchronized void stopNodes() throws IOException {
+        try (Nodes stopping = nodes) {
+            for (HeldBlock block : heldBlocks) {
+                block.close();
+            }
+        } finally {
+            heldBlocks.clear();
+            nodes = null;
+        }
+    }
+
+    private synchronized void deploy(ContractSpec.Definition definition, List<ChannelId> channels) throws IOException {
+        nodes().deploy(definition, channels);
+    }
+
+    private synchronized Nodes nodes() {
+        if (nodes == null) {
+            throw new IllegalStateException("the network has stopped");
+        }
+        return nodes;
+    }
+
+    @Internal
+    public Layout layout() {
+        return layout;
+    }
+
+    @Internal
+    public List<RunningContract> contracts() {
+        return settings.contracts();
+    }
+
+    /** Stops the nodes and the contracts, and deletes a temporary directory. */
+    @Override
+    public void close() throws IOException {
+        // A reload may need this object's lock before it can end.
+        synchronized (closer) {
+            closer.close();
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package dev.grapevine.devnet;
+
+import com.google.common.base.Preconditions;
+import com.google.common.collect.ImmutableMap;
+import dev.grapevine.devnet.contract.ContractSpec;
+import dev.grapevine.devnet.layout.Topology;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.api.PublicApi;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Describes a {@link DevNetwork}. By default it has Org1, Org2 and {@code mychannel}, on free ports and in a temporary directory. */
+@PublicApi
+public final class DevNetworkBuilder {
+    private static final int TEST_NETWORK_PORT = 7050;
+
+    /** The settings of one start. */
+    record Plan(
+            Topology topology,
+            List<ContractSpec> contracts,
+            Optional<Path> directory,
+            int port,
+            StateDatabase database,
+            boolean reset,
+            boolean reloading,
+            Consumer<String> output) {}
+
+    private final Map<String, List<String>> channels = new LinkedHashMap<>(Map.of(DevNetwork.CHANNEL, List.of()));
+    private final List<Topology.User> users = new ArrayList<>();
+    private final List<ContractSpec> contracts = new ArrayList<>();
+    private List<String> organisations = List.of("Org1", "Org2");
+    private Optional<Path> directory = Optional.empty();
+    private int port;
+    private StateDatabase database = StateDatabase.COUCHDB;
+    private boolean reset;
+    private boolean reloading;
+    private Consumer<String> output = line -> System.out.println(line);
+
+    DevNetworkBuilder() {}
+
+    /** Replaces Org1 and Org2. Each organisation gets one peer, the users {@code Admin} and {@code User1}, and its name plus {@code MSP} as MSP ID. */
+    public DevNetworkBuilder organisations(String... names) {
+        organisations = List.of(names);
+        return this;
+    }
+
+    /** Adds a channel of the given organisations, or of all if none is given. This can also narrow {@code mychannel}. */
+    public DevNetworkBuilder channel(String name, String... members) {
+        channels.put(name, List.of(members));
+        return this;
+    }
+
+    /** Adds a client. */
+    public DevNetworkBuilder user(String name, String organisation) {
+        return user(name, organisation, Map.of());
+    }
+
+    /** Adds a client whose certificate has attributes, in the form in which Fabric CA issues them. */
+    public DevNetworkBuilder user(String name, String organisation, Map<String, String> attributes) {
+        users.add(new Topology.User(name, organisation, Map.copyOf(attributes)));
+        return this;
+    }
+
+    /** Adds a contract, which is deployed for all organisations. */
+    public DevNetworkBuilder contract(DevContract contract) {
+        contracts.add(contract.spec());
+        return this;
+    }
+
+    /** Selects the state database whose behaviour the peers have. The default is CouchDB, which allows rich queries. */
+    public DevNetworkBuilder stateDatabase(StateDatabase stateDatabase) {
+        database = stateDatabase;
+        return this;
+    }
+
+    /** Keeps the keys and ledgers in a directory across restarts. Channels record their nodes' addresses, so the {@link #port} defaults to 7050 then. */
+    public DevNetworkBuilder directory(Path root) {
+        directory = Optional.of(root.toAbsolutePath().normalize());
+        return this;
+    }
+
+    /** Fixes the orderer's port. The first peer gets the next port, and each further peer 2,000 more, as in {@code test-network}. */
+    public DevNetworkBuilder port(int ordererPort) {
+        Preconditions.checkArgument(ordererPort > 0, "the port %s is not positive", ordererPort);
+        port = ordererPort;
+        return this;
+    }
+
+    /** Deletes the ledgers in the {@link #directory} at the start. The keys stay. */
+    public DevNetworkBuilder reset() {
+        reset = true;
+        return this;
+    }
+
+    /** Rebuilds and restarts a contract when a source in its directory changes. */
+    public DevNetworkBuilder reloading() {
+        reloading = true;
+        return this;
+    }
+
+    /**
+     * Replaces standard output as the receiver of the lines about transactions and builds, and of the contracts' output.
+     *
+     * @param lines is called on any thread, and must neither block nor throw
+     */
+    public DevNetworkBuilder output(Consumer<String> lines) {
+        output = lines;
+        return this;
+    }
+
+    /**
+     * Starts a network, and returns when its contracts can be called. An interrupt cancels the start.
+     *
+     * @throws IllegalArgumentException if a name, an index or a collection is invalid
+     * @throws IOException if a port or the directory cannot be used, or a contract cannot be built, started or deployed
+     */
+    public DevNetwork start() throws IOException {
+        Topology.requireDistinct(
+                "contract", contracts.stream().map(ContractSpec::name).toList());
+        Consumer<String> lines = output;
+        return DevNetwork.start(new Plan(
+                new Topology(organisations, ImmutableMap.copyOf(channels), List.copyOf(users)),
+                List.copyOf(contracts),
+                directory,
+                port == 0 && directory.isPresent() ? TEST_NETWORK_PORT : port,
+                database,
+                reset,
+                reloading,
+                text -> Printable.lines(text).lines().forEach(lines)));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.grapevine.devnet.build;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Builds a runnable jar with Gradle or Maven, without its tests. As in Fabric, Gradle comes first, and so does a project's wrapper. */
+public final class JavaToolchain implements Toolchain {
+    private static final Pattern SOURCE =
+            Pattern.compile("(.*/)?src/main/.*(?<![~#])|.*(pom\\.xml|\\.(gradle|kts|properties|toml|json))");
+    private static final Pattern GENERATED = Pattern.compile("(?!(.*/)?src/main/)(.*/)?(target|build|bin|out)");
+
+    static boolean recognises(Path sources) {
+        return gradleScript(sources).isPresent() || Files.exists(sources.resolve("pom.xml"));
+    }
+
+    private static Optional<Path> gradleScript(Path sources) {
+        return Stream.of("build.gradle", "build.gradle.kts")
+                .map(sources::resolve)
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    /** Returns the command for a JVM that starts quickly. */
+    public static List<String> command(String java, String classPath, String mainClass) {
+        return List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms32m", "-cp", classPath, mainClass);
+    }
+
+    @Override
+    public List<String> build(Workspace workspace, boolean changed) throws IOException {
+        Path sources = workspace.sources();
+        Path outputs = sources.resolve(gradleScript(sources).isPresent() ? "build/libs" : "target");
+        Optional<RunnableJar> jar = changed ? Optional.empty() : RunnableJar.newestIn(outputs);
+        if (jar.isEmpty()
+                || new SourceFiles(sources, this, List.of(), workspace.output())
+                        .changedAfter(jar.get().time())) {
+            compile(workspace);
+            jar = RunnableJar.newestIn(outputs);
+        }
+        return jar.orElseThrow(() -> new IOException("the build has left no jar with a Main-Class in " + outputs
+                        + "; set it to org.hyperledger.fabric.contract.ContractRouter in the manifest"))
+                .commandFor(workspace.output().resolve("chaincode.jar"));
+    }
+
+    private static void compile(Workspace workspace) throws IOException {
+        Optional<Path> gradle = gradleScript(workspace.sources());
+        if (gradle.isPresent()) {
+            boolean shadow =
+                    Files.readString(gradle.get(), StandardCharsets.ISO_8859_1).contains("shadow");
+            workspace.run(tool(workspace, "gradle"), "--quiet", shadow ? "shadowJar" : "jar");
+        } else {
+            workspace.run(tool(workspace, "mvn"), "--batch-mode", "--quiet", "-Dmaven.test.skip", "package");
+        }
+    }
+
+    private static String tool(Workspace workspace, String name) {
+        return Files.isExecutable(workspace.sources().resolve(name + "w")) ? "./" + name + "w" : name;
+    }
+
+    @Override
+    public boolean isSource(String file) {
+        // Maven's shade plugin writes this file.
+        return SOURCE.matcher(file).matches() && !file.endsWith("dependency-reduced-pom.xml");
+    }
+
+    @Override
+    public boolean isGenerated(String directory) {
+        return GENERATED.matcher(directory).matches();
+    }
+}

@@ -1,0 +1,65 @@
+package dev.grapevine.devnet.build;
+
+import com.google.common.base.Splitter;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.zip.ZipException;
+
+/** A jar whose manifest names a main class. */
+record RunnableJar(Path path, FileTime time, Attributes manifest) {
+    /** Finds the jar that a build has written last. Fabric's name {@code chaincode.jar} takes precedence. */
+    static Optional<RunnableJar> newestIn(Path directory) throws IOException {
+        List<RunnableJar> jars = new ArrayList<>();
+        if (Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.jar")) {
+                for (Path file : files) {
+                    read(file).ifPresent(jars::add);
+                }
+            }
+        }
+        return jars.stream()
+                .max(Comparator.comparing((RunnableJar jar) -> jar.path().endsWith("chaincode.jar"))
+                        .thenComparing(RunnableJar::time));
+    }
+
+    private static Optional<RunnableJar> read(Path file) throws IOException {
+        FileTime time = Files.getLastModifiedTime(file);
+        try (JarFile jar = new JarFile(file.toFile(), false)) {
+            return Optional.ofNullable(jar.getManifest())
+                    .map(Manifest::getMainAttributes)
+                    .filter(manifest -> manifest.containsKey(Attributes.Name.MAIN_CLASS))
+                    .map(manifest -> new RunnableJar(file, time, manifest));
+        } catch (ZipException halfWritten) {
+            return Optional.empty();
+        }
+    }
+
+    /** Copies the jar, and returns the command that runs the copy. The next build would overwrite the original under a running JVM. */
+    List<String> commandFor(Path copy) throws IOException {
+        // This unlinks the previous copy, which its JVM keeps open.
+        Files.copy(path, copy, StandardCopyOption.REPLACE_EXISTING);
+        StringJoiner classPath = new StringJoiner(File.pathSeparator).add(copy.toString());
+        String libraries = Objects.requireNonNullElse(manifest.getValue(Attributes.Name.CLASS_PATH), "");
+        for (String library : Splitter.on(' ').omitEmptyStrings().split(libraries)) {
+            classPath.add(Path.of(path.toUri().resolve(library)).toString());
+        }
+        // The runtime in Grapevine's archive lacks modules that a contract may need.
+        String home = System.getenv().getOrDefault("JAVA_HOME", "");
+        String java = home.isEmpty() ? "java" : Path.of(home, "bin", "java").toString();
+        return JavaToolchain.command(java, classPath.toString(), manifest.getValue(Attributes.Name.MAIN_CLASS));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.grapevine.devnet.build;
+
+import com.google.common.collect.Iterables;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Notices changes of a contract's sources. It polls, because the JDK's watch service takes seconds on macOS and misses
+ * mounted directories. It compares contents, so a build that rewrites equal files does not cause another build.
+ */
+public final class SourceFiles {
+    private record Version(FileTime time, long size, HashCode content) {}
+
+    private final Path root;
+    private final Toolchain toolchain;
+    private final List<Path> others;
+    private final Path excluded;
+    private Map<Path, Version> known = Map.of();
+
+    /**
+     * @param others further files to watch
+     * @param excluded the network's own directory, which may lie among the sources
+     */
+    public SourceFiles(Path root, Toolchain toolchain, List<Path> others, Path excluded) {
+        this.root = root;
+        this.toolchain = toolchain;
+        this.others = others;
+        this.excluded = excluded;
+    }
+
+    /** Returns a source that has been added, changed or removed since the previous call, relative to the root. */
+    public Optional<Path> poll() throws IOException {
+        Map<Path, Version> before = known;
+        Map<Path, Version> now = new HashMap<>();
+        list().forEach((file, attributes) -> version(file, attributes).ifPresent(version -> now.put(file, version)));
+        known = now;
+        return Stream.concat(before.keySet().stream(), now.keySet().stream())
+                .filter(file -> !content(before, file).equals(content(now, file)))
+                .min(Comparator.naturalOrder())
+                .map(root::relativize);
+    }
+
+    private static Optional<HashCode> content(Map<Path, Version> versions, Path file) {
+        return Optional.ofNullable(versions.get(file)).map(Version::content);
+    }
+
+    private Optional<Version> version(Path file, BasicFileAttributes attributes) {
+        Version last = known.get(file);
+        if (!attributes.isRegularFile()) {
+            return Optional.empty();
+        } else if (last != null
+                && last.time().equals(attributes.lastModifiedTime())
+                && last.size() == attributes.size()) {
+            return Optional.of(last);
+        }
+        try {
+            return Optional.of(new Version(
+                    attributes.lastModifiedTime(),
+                    attributes.size(),
+                    MoreFiles.asByteSource(file).hash(Hashing.sha256())));
+        } catch (IOException removedOrUnreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether a source is newer than a build's output. The time of a directory shows that a file has been removed. */
+    boolean changedAfter(FileTime built) throws IOException {
+        return list().values().stream()
+                .anyMatch(source -> source.lastModifiedTime().compareTo(built) > 0);
+    }
+
+    private Map<Path, BasicFileAttributes> list() throws IOException {
+        Listing listing = new Listing();
+        for (Path start : Iterables.concat(List.of(root), others)) {
+            Files.walkFileTree(start, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, listing);
+        }
+        return listing.found;
+    }
+
+    private final class Listing extends SimpleFileVisitor<Path> {
+        final Map<Path, BasicFileAttributes> found = new HashMap<>();
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            boolean skipped = isHidden(directory)
+                    || directory.equals(excluded)
+                    || directory.endsWith("node_modules")
+                    || toolchain.isGenerated(relative(directory));
+            return skipped && !directory.equals(root) ? FileVisitResult.SKIP_SUBTREE : visitFile(directory, attributes);
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (others.contains(file) || (!isHidden(file) && toolchain.isSource(relative(file)))) {
+                found.put(file, attributes);
+            }
+            return FileVisitResult.CONTINUE;
+        }
+
+        /** Editors replace files while they are listed, and links may form cycles. */
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException failure) {
+            return FileVisitResult.CONTINUE;
+        }
+
+        private String relative(Path path) {
+            return root.relativize(path).toString().replace(File.separatorChar, '/');
+        }
+
+        private static boolean isHidden(Path path) {
+            return String.valueOf(path.getFileName()).startsWith(".");
+        }
+    }
+}

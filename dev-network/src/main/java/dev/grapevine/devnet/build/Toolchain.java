@@ -1,0 +1,38 @@
+package dev.grapevine.devnet.build;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Builds the contracts of one language. */
+public interface Toolchain {
+    /**
+     * Builds the contract.
+     *
+     * @param changed whether a source is known to have changed; otherwise an output that is up to date may be used
+     * @return the command that runs the contract, to which {@code --peer.address} will be added
+     * @throws IOException with the compiler's output if the build fails
+     */
+    List<String> build(Workspace workspace, boolean changed) throws IOException;
+
+    /** Returns whether a file can affect the contract. The path is relative, with forward slashes. */
+    boolean isSource(String file);
+
+    /** Returns whether a directory holds only outputs or dependencies. The path is relative, with forward slashes. */
+    boolean isGenerated(String directory);
+
+    /** @throws IOException if the directory holds no contract of a known language */
+    static Toolchain of(Path sources) throws IOException {
+        if (!Files.isDirectory(sources)) {
+            throw new IOException("there is no directory " + sources);
+        } else if (GoToolchain.recognises(sources)) {
+            return new GoToolchain();
+        } else if (JavaToolchain.recognises(sources)) {
+            return new JavaToolchain();
+        } else if (NodeToolchain.recognises(sources)) {
+            return new NodeToolchain();
+        }
+        throw new IOException(sources + " holds no contract: it has no go.mod, package.json, pom.xml or build.gradle");
+    }
+}

@@ -1,0 +1,71 @@
+package dev.grapevine.devnet.build;
+
+import com.google.common.base.Throwables;
+import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.ProcessFamily;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * The directories of one contract's builds.
+ *
+ * @param output a directory of the network, which outlasts a restart
+ * @param progress receives each command before it runs
+ */
+public record Workspace(Path sources, Path output, Consumer<String> progress) {
+    private static final Duration GRACE = Duration.ofSeconds(2);
+    private static final int SHOWN_BYTES = 16 << 10;
+
+    /** Runs a build tool in the directory of the sources. An interrupt stops the tool. */
+    void run(String... command) throws IOException {
+        String text = String.join(" ", command);
+        progress.accept(text);
+        // A daemon that the tool leaves behind would keep a pipe open.
+        Path log = output.resolve("build.log");
+        ProcessFamily family = new ProcessFamily("GRAPEVINE_BUILD_PROCESS");
+        Process tool = start(
+                family, new ProcessBuilder(command).directory(sources.toFile()).redirectOutput(log.toFile()));
+        try {
+            if (Outcomes.awaitUnlimited(tool.onExit()).exitValue() != 0) {
+                throw new IOException("the build failed: '" + text + "' exited with status " + tool.exitValue() + "\n"
+                        + excerpt(log));
+            }
+        } finally {
+            if (tool.isAlive()) {
+                family.terminate(GRACE);
+            }
+        }
+    }
+
+    /** Starts a process that has no input and one stream of output. */
+    public static Process start(ProcessFamily family, ProcessBuilder command) throws IOException {
+        try {
+            Process process = family.start(command.redirectErrorStream(true));
+            process.getOutputStream().close();
+            return process;
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot run " + command.command().get(0) + ": " + Printable.reason(Throwables.getRootCause(e))
+                            + "; check that it is installed and on the PATH",
+                    e);
+        }
+    }
+
+    private static String excerpt(Path log) throws IOException {
+        try (InputStream in = Files.newInputStream(log)) {
+            String start = new String(in.readNBytes(SHOWN_BYTES), StandardCharsets.UTF_8);
+            return withoutColours(start).stripTrailing() + (in.read() < 0 ? "" : "\n… the rest is in " + log);
+        }
+    }
+
+    /** Removes the colour codes that some programs print even without a terminal. */
+    public static String withoutColours(String output) {
+        return output.replaceAll("\\e\\[[0-9;]*m|\\r", "");
+    }
+}

@@ -1,0 +1,17 @@
+package dev.grapevine.devnet.contract;
+
+import dev.grapevine.chaincode.server.ChaincodeServer;
+import dev.grapevine.devnet.layout.DataDirectory;
+import dev.grapevine.devnet.layout.Layout;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * The resources that the contracts of a network share.
+ *
+ * @param server the server that all contracts dial, without TLS
+ * @param threads gives each task a thread of its own
+ * @param output receives the lines for the developer
+ */
+record ContractHost(
+        Layout layout, DataDirectory data, ChaincodeServer server, Executor threads, Consumer<String> output) {}

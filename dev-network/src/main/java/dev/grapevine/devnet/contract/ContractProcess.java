@@ -1,0 +1,143 @@
+package dev.grapevine.devnet.contract;
+
+import com.google.common.collect.ImmutableMap;
+import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.launch.CrashOutput;
+import dev.grapevine.chaincode.launch.ProgramOutput;
+import dev.grapevine.chaincode.server.Registration;
+import dev.grapevine.devnet.build.Workspace;
+import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.proto.ProcessFamily;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One process of a contract, which serves one organisation. */
+final class ContractProcess {
+    private static final Logger log = LoggerFactory.getLogger(ContractProcess.class);
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    /** Ctrl-C reaches the contracts too, and that is no crash. */
+    private static final int INTERRUPTED = 130;
+
+    /** These variables of the developer's shell would make a shim use TLS, or listen instead of dialling. */
+    private static final Pattern MISLEADING =
+            Pattern.compile("CORE_(PEER|TLS)_.*|(CORE_)?CHAINCODE_(ID.*|(SERVER_)?ADDRESS)");
+
+    private final ProcessFamily family = new ProcessFamily("GRAPEVINE_CONTRACT_PROCESS");
+    private final Registration registration;
+    private final Consumer<String> output;
+
+    /** All organisations print the same when they cannot start, so this output is shown only once, with the failure. */
+    private final CrashOutput startOutput = new CrashOutput();
+
+    private boolean registered;
+    private volatile boolean stopped;
+
+    ContractProcess(ContractHost host, ContractSpec spec, List<String> command, Organisation organisation)
+            throws IOException {
+        // A new process registers while its predecessor still runs, so each needs an ID of its own.
+        PackageId id = new PackageId(spec.label() + ":" + UUID.randomUUID());
+        registration = host.server().expect(id);
+        output = line -> host.output().accept(spec.name() + " " + organisation + " | " + line);
+
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command))
+                .directory(spec.directory().toFile());
+        builder.command().add(addressOption(registration));
+        builder.environment().keySet().removeIf(MISLEADING.asMatchPredicate());
+        builder.environment().putAll(variables(id, organisation));
+        builder.environment().putIfAbsent("CORE_CHAINCODE_LOGGING_LEVEL", "WARNING");
+        try {
+            Process process = Workspace.start(family, builder);
+            host.threads().execute(() -> follow(process));
+        } catch (IOException e) {
+            registration.end("the contract cannot be started");
+            throw e;
+        }
+        CompletableFuture<Void> unused = registration.ready().thenRunAsync(this::showStartOutput, host.threads());
+    }
+
+    static String addressOption(Registration registration) {
+        return "--peer.address=" + registration.connection().address();
+    }
+
+    static Map<String, String> variables(PackageId id, Organisation organisation) {
+        return ImmutableMap.of(
+                "CORE_CHAINCODE_ID_NAME",
+                id.text(),
+                "CORE_PEER_LOCALMSPID",
+                organisation.mspId().name(),
+                "CORE_PEER_TLS_ENABLED",
+                "false");
+    }
+
+    private void follow(Process process) {
+        try (InputStream in = process.getInputStream();
+                ProgramOutput lines = new ProgramOutput(line -> print(Workspace.withoutColours(line)))) {
+            in.transferTo(lines);
+        } catch (IOException e) {
+            log.debug("Cannot read a contract's output", e);
+        }
+        CompletableFuture<Void> unused = process.onExit().thenAccept(ended -> exited(ended.exitValue()));
+    }
+
+    private synchronized void print(String line) {
+        if (!registered) {
+            startOutput.add(line);
+        } else if (!stopped) {
+            output.accept(line);
+        }
+    }
+
+    private synchronized void showStartOutput() {
+        registered = true;
+        startOutput.lines().forEach(output);
+    }
+
+    private void exited(int status) {
+        String reason = "the contract exited with status " + status;
+        registration.withdraw((reason + " before it connected\n" + String.join("\n", startOutput.lines())).strip());
+        if (status != INTERRUPTED) {
+            print(reason);
+        }
+    }
+
+    /** Completes when the contract has connected, and fails with its output if it exits before. */
+    CompletableFuture<ChaincodeStream> ready() {
+        return registration.ready();
+    }
+
+    boolean hasEnded() {
+        return ready().handle((stream, failure) -> stream == null || !stream.isOpen())
+                .getNow(false);
+    }
+
+    boolean isIdle() {
+        return ready().handle((stream, failure) -> stream == null || stream.isIdle())
+                .getNow(true);
+    }
+
+    /** Stops the contract without showing what it prints meanwhile. */
+    void stop() {
+        stopped = true;
+        terminate();
+    }
+
+    /** Ends the stream, and waits until the process and its descendants have exited. */
+    void terminate() {
+        registration.end("the contract has been stopped or replaced");
+        if (!family.terminate(GRACE)) {
+            family.living().forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package dev.grapevine.devnet.contract;
+
+import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.devnet.build.SourceFiles;
+import dev.grapevine.devnet.build.Toolchain;
+import dev.grapevine.devnet.build.Workspace;
+import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A contract of a running network. One thread at a time loads it, and any thread may use it. */
+public final class RunningContract {
+    private final ContractHost host;
+    private final ContractSpec spec;
+    private final Optional<Toolchain> toolchain;
+    private final Optional<DebuggedProcess> debugged;
+    private final List<Organisation> launchedFor;
+    private final ReloadGate gate = new ReloadGate();
+    private volatile CompletableFuture<ContractProcesses> processes = new CompletableFuture<>();
+    private volatile ContractSpec.Definition definition;
+
+    /** Checks the contract's settings and files, and starts nothing. */
+    RunningContract(ContractHost host, ContractSpec spec) throws IOException {
+        this.host = host;
+        this.spec = spec;
+        this.toolchain = spec.command().isEmpty() ? Optional.of(Toolchain.of(spec.directory())) : Optional.empty();
+        this.definition = spec.read(this::say);
+        List<Organisation> all = channels().stream()
+                .flatMap(channel -> host.layout().members(channel).stream())
+                .distinct()
+                .toList();
+        this.debugged =
+                spec.debugged() ? Optional.of(new DebuggedProcess(host, spec.name(), all.get(0))) : Optional.empty();
+        this.launchedFor = all.subList(spec.debugged() ? 1 : 0, all.size());
+    }
+
+    public ContractSpec spec() {
+        return spec;
+    }
+
+    public List<ChannelId> channels() {
+        return spec.channelsIn(host.layout());
+    }
+
+    public ContractSpec.Definition definition() {
+        return definition;
+    }
+
+    /** Returns the files to watch, if the contract is built from sources. */
+    Optional<SourceFiles> sources() {
+        return toolchain.map(tools -> new SourceFiles(
+                spec.directory(),
+                tools,
+                spec.collections().stream().toList(),
+                host.layout().root()));
+    }
+
+    /** Builds the contract for the first time, and waits until its processes have connected. */
+    void start() throws IOException {
+        ContractProcesses first = build(false);
+        processes.complete(first);
+        first.start(launchedFor);
+    }
+
+    /** Replaces the contract with a new build, and holds its proposals meanwhile. After any failure the old contract still runs. */
+    void reload(Contracts.Deployer deployer) throws IOException {
+        Runnable release = gate.hold();
+        try {
+            ContractSpec.Definition changed = spec.read(this::say);
+            replace(build(true), changed, deployer);
+        } finally {
+            release.run();
+        }
+    }
+
+    private void replace(ContractProcesses next, ContractSpec.Definition changed, Contracts.Deployer deployer)
+            throws IOException {
+        ContractProcesses old = Outcomes.awaitUnlimited(processes);
+        ContractProcesses unneeded = next;
+        try {
+            next.start(launchedFor);
+            old.drain();
+            if (!changed.equals(definition)) {
+                deployer.deploy(changed, channels());
+                definition = changed;
+            }
+            processes = CompletableFuture.completedFuture(next);
+            unneeded = old;
+        } finally {
+            unneeded.stop();
+        }
+    }
+
+    private ContractProcesses build(boolean changed) throws IOException {
+        Path output = Files.createDirectories(host.data().build(spec.name()));
+        Workspace workspace = new Workspace(spec.directory(), output, command -> say("running " + command));
+        return new ContractProcesses(
+                host, spec, toolchain.isPresent() ? toolchain.get().build(workspace, changed) : spec.command());
+    }
+
+    /** Completes when no reload holds the proposal. */
+    public CompletableFuture<Void> admit(String transactionId) {
+        return gate.admit(transactionId);
+    }
+
+    CompletableFuture<ChaincodeStream> stream(Organisation organisation) {
+        return debugged.filter(process -> process.serves(organisation))
+                .map(DebuggedProcess::stream)
+                .orElseGet(() -> processes.thenCompose(current -> current.stream(organisation)));
+    }
+
+    void say(String message) {
+        host.output().accept(spec.name() + ": " + message);
+    }
+
+    /** Stops the processes. Loading must have ended before. */
+    void stop() {
+        CompletableFuture<Void> unused = processes.thenAccept(ContractProcesses::stop);
+    }
+}

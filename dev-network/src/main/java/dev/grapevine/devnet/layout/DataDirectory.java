@@ -1,0 +1,103 @@
+package dev.grapevine.devnet.layout;
+
+import com.google.common.base.Preconditions;
+import dev.grapevine.chaincode.launch.Directories;
+import dev.grapevine.node.storage.FolderFormat;
+import dev.grapevine.node.storage.FolderLock;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The locked directory with a network's ledgers, builds and saved states. Clients need none of these files. */
+public final class DataDirectory implements Closeable {
+    private static final FolderFormat FORMAT = new FolderFormat(1);
+
+    private final Path path;
+    private final FolderLock lock;
+
+    private DataDirectory(Path path, FolderLock lock) {
+        this.path = path;
+        this.lock = lock;
+    }
+
+    /** Locks the directory below a network's root, and creates both if necessary. */
+    public static DataDirectory open(Path root) throws IOException {
+        if (!Files.exists(root)) {
+            PrivateFiles.createFolder(root);
+            // The directory often lies in a repository, and it holds private keys.
+            Files.writeString(root.resolve(".gitignore"), "*\n");
+        }
+        Path path = root.resolve("grapevine-data");
+        PrivateFiles.createFolder(path);
+        FolderLock lock = FolderLock.tryTake(path, FORMAT)
+                .orElseThrow(() -> new IOException(
+                        "another network is running in " + root + "; stop it, or use another directory"));
+        try {
+            lock.claim();
+            DataDirectory opened = new DataDirectory(path, lock);
+            Directories.delete(opened.scratch());
+            return opened;
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    /** Returns the directory with the data of the orderer and of all peers. */
+    public Path state() {
+        return path.resolve("state");
+    }
+
+    public Path build(String contract) {
+        return path.resolve("builds").resolve(contract);
+    }
+
+    private Path scratch() {
+        return path.resolve("scratch");
+    }
+
+    /** Returns an unused path, whose files are removed when the network stops. */
+    Path newScratchPath() throws IOException {
+        return Files.createDirectories(scratch()).resolve(UUID.randomUUID().toString());
+    }
+
+    /** Deletes the state. It is renamed first, so that a crash leaves all ledgers or none. */
+    public void deleteState() throws IOException {
+        if (Files.exists(state())) {
+            Directories.delete(Files.move(state(), newScratchPath()));
+        }
+    }
+
+    /** Copies the state of the stopped nodes, and returns the copy. */
+    public Path saveState() throws IOException {
+        return copy(state());
+    }
+
+    /** Replaces the state of the stopped nodes. The saved state can be restored again. */
+    public void restoreState(Path saved) throws IOException {
+        Preconditions.checkArgument(saved.startsWith(scratch()), "the state was saved by another network");
+        Path restored = copy(saved);
+        deleteState();
+        Files.move(restored, state());
+    }
+
+    private Path copy(Path tree) throws IOException {
+        Path copy = newScratchPath();
+        try (Stream<Path> files = Files.walk(tree)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(tree.relativize(file)));
+            }
+        }
+        return copy;
+    }
+
+    @Override
+    public void close() {
+        Directories.discard(scratch());
+        lock.close();
+    }
+}

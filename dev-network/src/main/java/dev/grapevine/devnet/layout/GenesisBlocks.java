@@ -1,0 +1,82 @@
+package dev.grapevine.devnet.layout;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
+import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.msp.MspDirectory;
+import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Sha256;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
+
+/** Creates the genesis block of each channel once, and refuses later settings that contradict it. */
+public record GenesisBlocks(Layout layout, Path directory, StateDatabase database) {
+    /** Each transaction gets its own block at once. The sizes are those of {@code test-network}. */
+    private static final BatchLimits BATCH = new BatchLimits(1, 99 << 20, 512 << 10, Duration.ofSeconds(2));
+
+    private static final int FINGERPRINT_BYTES = 4;
+
+    public Block of(ChannelId channel) throws IOException {
+        Files.createDirectories(directory);
+        DurableFile block = new DurableFile(directory.resolve(channel + ".block"));
+        DurableFile settings = new DurableFile(directory.resolve(channel + ".txt"));
+        String wanted = settingsOf(channel);
+        if (!Files.exists(block.path())) {
+            settings.replace(wanted.getBytes(StandardCharsets.UTF_8));
+            block.replace(create(channel).toByteArray());
+        }
+        String recorded = Files.readString(settings.path());
+        if (!recorded.equals(wanted)) {
+            throw new IOException("channel " + channel
+                    + " was created with other settings; use those, or delete the ledgers with --reset" + "\n  then: "
+                    + recorded + "\n  now:  " + wanted);
+        }
+        return Block.parseFrom(Files.readAllBytes(block.path()));
+    }
+
+    /** The text is stored and compared, so its form must not change. */
+    private String settingsOf(ChannelId channel) throws IOException {
+        StringJoiner text = new StringJoiner(", ").add(database.name()).add(settingsOf(layout.orderer()));
+        for (Organisation member : layout.members(channel)) {
+            text.add(settingsOf(member));
+        }
+        return text.toString();
+    }
+
+    private static String settingsOf(Organisation organisation) throws IOException {
+        ByteString ca = Sha256.of(ByteString.copyFrom(Files.readAllBytes(organisation.ca())));
+        return organisation + " (port " + organisation.port() + ", CA " + Hex.of(ca.substring(0, FINGERPRINT_BYTES))
+                + ")";
+    }
+
+    private Block create(ChannelId channel) throws IOException {
+        List<ChannelProfile.Organisation> members = new ArrayList<>();
+        for (Organisation member : layout.members(channel)) {
+            members.add(ChannelProfile.Organisation.ofPeers(member.mspId().name(), msp(member), member.endpoint()));
+        }
+        ChannelProfile.Organisation ordering = ChannelProfile.Organisation.ofOrderers(
+                "OrdererOrg", msp(layout.orderer()), layout.orderer().endpoint().toString());
+        return GenesisBlock.of(ChannelProfile.of(channel, members, List.of(ordering), Instant.now())
+                .withBatch(BATCH));
+    }
+
+    private static FabricMSPConfig msp(Organisation organisation) throws IOException {
+        return Outcomes.accepted(
+                MspDirectory.read(organisation.directory().resolve("msp"), organisation.mspId()),
+                "cannot read the MSP of " + organisation);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.grapevine.devnet.layout;
+
+import com.google.common.base.Preconditions;
+import dev.grapevine.proto.ChannelId;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The organisations, channels and users that a network is to have, by their names.
+ *
+ * @param channels the members of each channel; an empty list stands for all organisations
+ * @param users the clients in addition to each organisation's {@code Admin} and {@code User1}
+ */
+public record Topology(List<String> organisations, Map<String, List<String>> channels, List<User> users) {
+    public static final int MAX_ORGANISATIONS = 10;
+
+    private static final Pattern ORGANISATION = Pattern.compile("(?!(?i:orderer)$)[A-Za-z][A-Za-z0-9]{0,29}");
+    private static final Pattern USER = Pattern.compile("(?!(?i:admin)$)[A-Za-z0-9][A-Za-z0-9_.-]{0,19}");
+
+    /** A client with the attributes of its certificate. */
+    public record User(String name, String organisation, Map<String, String> attributes) {}
+
+    /** @throws IllegalArgumentException if a name is invalid, repeated or unknown */
+    public Topology {
+        Preconditions.checkArgument(
+                !organisations.isEmpty() && organisations.size() <= MAX_ORGANISATIONS,
+                "%s organisations are not possible; a network has 1 to %s",
+                organisations.size(),
+                MAX_ORGANISATIONS);
+        for (String name : organisations) {
+            Preconditions.checkArgument(
+                    ORGANISATION.matcher(name).matches(),
+                    "'%s' is not a valid organisation; use up to 30 letters and digits, such as Org3, but not Orderer",
+                    name);
+        }
+        requireDistinct("organisation", organisations);
+        channels.forEach((channel, members) -> {
+            Preconditions.checkArgument(
+                    ChannelId.isLegal(channel),
+                    "'%s' is not a valid channel; use lower-case letters, digits, dots and hyphens, and begin with a letter",
+                    channel);
+            members.forEach(member -> requireKnown("organisation", member, organisations));
+        });
+        for (User user : users) {
+            Preconditions.checkArgument(
+                    USER.matcher(user.name()).matches(),
+                    "'%s' is not a valid user; use up to 20 letters, digits, dots, hyphens and underscores, but not Admin",
+                    user.name());
+            requireKnown("organisation", user.organisation(), organisations);
+        }
+        requireDistinct(
+                "user",
+                users.stream()
+                        .map(user -> user.name() + "@" + user.organisation())
+                        .toList());
+    }
+
+    /** Refuses names that differ only in case too, because they become file names. */
+    public static void requireDistinct(String kind, List<String> names) {
+        Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.forEach(name -> Preconditions.checkArgument(seen.add(name), "the %s %s is given twice", kind, name));
+    }
+
+    public static void requireKnown(String kind, String name, Collection<String> known) {
+        Preconditions.checkArgument(
+                known.contains(name), "there is no %s '%s'; the network has %s", kind, name, String.join(", ", known));
+    }
+
+    /** Returns an organisation's clients, among which is always {@code User1}. */
+    List<User> clientsOf(String organisation) {
+        Map<String, User> clients = new LinkedHashMap<>();
+        clients.put(Organisation.USER, new User(Organisation.USER, organisation, Map.of()));
+        users.stream()
+                .filter(user -> user.organisation().equals(organisation))
+                .forEach(user -> clients.put(user.name(), user));
+        return List.copyOf(clients.values());
+    }
+}

@@ -1,0 +1,125 @@
+package dev.grapevine.devnet.nodes;
+
+import dev.grapevine.chaincode.endorse.Purpose;
+import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.devnet.report.ProposalReport;
+import dev.grapevine.devnet.report.TransactionText;
+import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.access.CommittedTransaction;
+import dev.grapevine.ledger.definition.DefinitionKeys;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Verdict;
+import io.grpc.Context;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.gossip.Chaincode;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.jspecify.annotations.Nullable;
+
+/** One organisation's peer. Its clients' proposals pass through this class on their way to the chaincodes. */
+final class DevPeer implements ApplicationChaincodes {
+    private final NodeSettings settings;
+    private final Organisation organisation;
+    private final ToLongFunction<String> highest;
+    private final ProposalReport report;
+    private final GossipPeer peer;
+    private final Map<String, FollowedLedger> ledgers = new ConcurrentHashMap<>();
+    private volatile @Nullable ApplicationChaincodes chaincodes;
+
+    /** @param highest returns the greatest height that any peer has in a channel */
+    DevPeer(NodeSettings settings, Organisation organisation, ToLongFunction<String> highest, ProposalReport report) {
+        this.settings = settings;
+        this.organisation = organisation;
+        this.highest = highest;
+        this.report = report;
+        this.peer = GossipPeer.create(settings.peer(organisation), settings.resources(), Meters.NONE, hosted -> {
+            chaincodes = hosted;
+            return this;
+        });
+    }
+
+    Organisation organisation() {
+        return organisation;
+    }
+
+    GossipPeer peer() {
+        return peer;
+    }
+
+    /** Joins a channel unless the peer has it already. The channel's first member prints its transactions. */
+    CompletableFuture<Verdict<ChannelId>> join(ChannelId channel, Block genesis) {
+        CompletableFuture<Verdict<ChannelId>> joined = peer.channels().contains(channel)
+                ? CompletableFuture.completedFuture(Verdict.accepted(channel))
+                : peer.join(genesis);
+        return joined.thenApply(verdict -> verdict.map(this::follow));
+    }
+
+    private ChannelId follow(ChannelId channel) {
+        ChannelLedger ledger = peer.ledger(channel);
+        boolean prints = settings.layout().members(channel).get(0).equals(organisation);
+        Consumer<CommittedTransaction> printer = transaction -> {
+            if (prints && !(transaction.isValid() && transaction.chaincode().equals(DefinitionKeys.LIFECYCLE))) {
+                settings.output().accept(new TransactionText(transaction).line(channel, ledger));
+            }
+        };
+        ledgers.put(
+                channel.name(),
+                new FollowedLedger(ledger, printer, settings.resources().control()));
+        return channel;
+    }
+
+    long height(String channel) {
+        FollowedLedger followed = ledgers.get(channel);
+        return followed == null ? 0 : followed.ledger().height();
+    }
+
+    CompletableFuture<Void> reach(String channel, long height) {
+        FollowedLedger followed = ledgers.get(channel);
+        return followed == null ? CompletableFuture.completedFuture(null) : followed.reach(height);
+    }
+
+    /** Returns the chaincodes without this class in between. */
+    ApplicationChaincodes chaincodes() {
+        return Objects.requireNonNull(chaincodes, "the peer has not started");
+    }
+
+    @Override
+    public List<Chaincode> in(ChannelId channel) {
+        return chaincodes().in(channel);
+    }
+
+    /** The peer first commits every block that another peer has, so a client sees its own writes at every organisation. */
+    @Override
+    public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
+        Executor inCall =
+                Context.current().fixedContextExecutor(settings.resources().services());
+        return admit(proposal)
+                .thenCompose(admitted -> reach(proposal.channel(), highest.applyAsLong(proposal.channel())))
+                .thenComposeAsync(current -> chaincodes().process(proposal, purpose), inCall)
+                .thenApply(response -> {
+                    if (!proposal.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
+                        report.add(organisation, proposal, response);
+                    }
+                    return response;
+                });
+    }
+
+    private CompletableFuture<Void> admit(UnpackedProposal proposal) {
+        return settings.contracts().stream()
+                .filter(contract -> contract.spec().name().equals(proposal.chaincode()))
+                .findFirst()
+                .map(contract -> contract.admit(proposal.transactionId()))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+}

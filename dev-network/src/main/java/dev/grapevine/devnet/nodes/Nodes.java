@@ -1,0 +1,183 @@
+package dev.grapevine.devnet.nodes;
+
+import com.google.common.io.Closer;
+import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.devnet.contract.ContractSpec;
+import dev.grapevine.devnet.contract.RunningContract;
+import dev.grapevine.devnet.layout.GenesisBlocks;
+import dev.grapevine.devnet.layout.Layout;
+import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.devnet.report.ProposalReport;
+import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.orderer.DevelopmentOrderer;
+import dev.grapevine.orderer.OrdererServer;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Verdict;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.hyperledger.fabric.protos.common.Block;
+
+/** The orderer and the peers, from one start to the next stop. */
+public final class Nodes implements Closeable {
+    private final NodeSettings settings;
+    private final Layout layout;
+    private final DevelopmentOrderer orderer;
+    private final List<DevPeer> peers = new CopyOnWriteArrayList<>();
+    private final Closer closer = Closer.create();
+
+    private Nodes(NodeSettings settings) throws IOException {
+        this.settings = settings;
+        this.layout = settings.layout();
+        Organisation ordering = layout.orderer();
+        this.orderer = DevelopmentOrderer.open(
+                settings.state().resolve(ordering.host()),
+                NodeSettings.identity(ordering, ordering.node()),
+                SignatureProvider.fastest());
+        closer.register(orderer::close);
+    }
+
+    /** Starts the nodes, and returns when every peer can get its contracts endorsed by the others. */
+    public static Nodes start(NodeSettings settings) throws IOException {
+        Nodes nodes = new Nodes(settings);
+        try {
+            nodes.open();
+            return nodes;
+        } catch (IOException | RuntimeException e) {
+            nodes.close();
+            throw e;
+        }
+    }
+
+    private void open() throws IOException {
+        GenesisBlocks blocks = new GenesisBlocks(layout, settings.state().resolve("channels"), settings.database());
+        Map<ChannelId, Block> channels = new LinkedHashMap<>();
+        for (ChannelId channel : layout.channels()) {
+            Block genesis = blocks.of(channel);
+            orderer.join(genesis);
+            channels.put(channel, genesis);
+        }
+        listenAsOrderer();
+        startPeers();
+        for (Map.Entry<ChannelId, Block> channel : channels.entrySet()) {
+            join(channel.getKey(), channel.getValue());
+        }
+        for (RunningContract contract : settings.contracts()) {
+            deploy(contract.definition(), contract.channels());
+        }
+        for (ChannelId channel : layout.channels()) {
+            awaitAnnouncements(channel);
+        }
+    }
+
+    private void listenAsOrderer() throws IOException {
+        Path tls = layout.orderer().node().resolve("tls");
+        OrdererServer server = OrdererServer.start(
+                orderer,
+                new InetSocketAddress(Organisation.LOOPBACK, layout.orderer().port()),
+                Optional.of(new OrdererServer.Tls(
+                        TlsCredentials.ofFiles(tls.resolve("server.crt"), tls.resolve("server.key")), List.of())),
+                settings.resources());
+        closer.register(server::close);
+    }
+
+    private void startPeers() throws IOException {
+        closer.register(this::stopPeers);
+        ProposalReport report = new ProposalReport(settings.output());
+        List<CompletableFuture<?>> starts = new ArrayList<>();
+        for (Organisation organisation : layout.organisations()) {
+            DevPeer peer = new DevPeer(settings, organisation, this::highest, report);
+            peers.add(peer);
+            starts.add(peer.peer().start());
+        }
+        for (CompletableFuture<?> start : starts) {
+            Outcomes.await(start, "a peer to start");
+        }
+    }
+
+    private void stopPeers() throws IOException {
+        Outcomes.await(
+                CompletableFuture.allOf(peers.stream()
+                        .map(each -> CompletableFuture.runAsync(
+                                each.peer()::close, settings.resources().control()))
+                        .toArray(CompletableFuture<?>[]::new)),
+                "the peers to stop");
+    }
+
+    private void join(ChannelId channel, Block genesis) throws IOException {
+        for (CompletableFuture<Verdict<ChannelId>> join : members(channel).stream()
+                .map(peer -> peer.join(channel, genesis))
+                .toList()) {
+            Outcomes.accepted(Outcomes.await(join, "a peer to join " + channel), "a peer cannot join " + channel);
+        }
+        awaitCommits(channel);
+    }
+
+    private long highest(String channel) {
+        return peers.stream().mapToLong(peer -> peer.height(channel)).max().orElse(0);
+    }
+
+    List<DevPeer> members(ChannelId channel) {
+        return peers.stream()
+                .filter(peer -> layout.members(channel).contains(peer.organisation()))
+                .toList();
+    }
+
+    public DevelopmentOrderer orderer() {
+        return orderer;
+    }
+
+    public GossipPeer peer(Organisation organisation) {
+        return peers.get(layout.organisations().indexOf(organisation)).peer();
+    }
+
+    /** Brings a definition into force for all members of some channels, as far as it is not in force yet. */
+    public void deploy(ContractSpec.Definition definition, List<ChannelId> channels) throws IOException {
+        for (ChannelId channel : channels) {
+            new ChannelDeployment(this, channel, definition).run();
+            awaitAnnouncements(channel);
+        }
+    }
+
+    /** Waits until the channel's peers have committed every block that has been cut. */
+    public void awaitCommits(ChannelId channel) throws IOException {
+        long height = orderer.height(channel).orElseThrow();
+        for (DevPeer peer : members(channel)) {
+            Outcomes.await(
+                    peer.reach(channel.name(), height), peer.organisation() + " to commit the blocks of " + channel);
+        }
+    }
+
+    /** A gateway asks only the peers that it has heard announce a chaincode. */
+    private void awaitAnnouncements(ChannelId channel) throws IOException {
+        for (DevPeer listener : members(channel)) {
+            for (DevPeer other : members(channel)) {
+                Outcomes.await(
+                        () -> listener.equals(other) || hasHeard(listener, other, channel),
+                        listener.organisation() + " to discover " + other.organisation() + " in " + channel);
+            }
+        }
+    }
+
+    private static boolean hasHeard(DevPeer listener, DevPeer other, ChannelId channel) throws IOException {
+        return Outcomes.await(listener.peer().peers(channel), "a peer's members").stream()
+                .anyMatch(
+                        seen -> seen.organisation().equals(other.organisation().mspId())
+                                && seen.chaincodes().equals(other.in(channel)));
+    }
+
+    @Override
+    public void close() throws IOException {
+        closer.close();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.grapevine.devnet.report;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.ledger.reason.ClientText;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.services.gateway.ResultDifference;
+import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+
+/** Reports the proposals that will reach no block: those that fail, and those whose results differ between organisations. */
+public final class ProposalReport {
+    private static final int ERROR_STATUS = 400;
+    private static final int REMEMBERED_BYTES = 16 << 20;
+    private static final int ENTRY_BYTES = 4 << 10;
+
+    private record Result(Organisation endorser, ByteString payload) {}
+
+    private final Consumer<String> output;
+    private final Cache<String, Result> firstResults = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(REMEMBERED_BYTES)
+            .weigher(
+                    (String id, Result result) -> ENTRY_BYTES + result.payload().size())
+            .build();
+
+    public ProposalReport(Consumer<String> output) {
+        this.output = output;
+    }
+
+    /** Takes a peer's response on any thread. */
+    public void add(Organisation endorser, UnpackedProposal proposal, ProposalResponse response) {
+        if (response.getResponse().getStatus() >= ERROR_STATUS) {
+            print(
+                    proposal,
+                    "FAILED",
+                    " at " + endorser + ": "
+                            + Printable.of(response.getResponse().getMessage()));
+        } else if (response.hasEndorsement()) {
+            Result first = firstResults
+                    .asMap()
+                    .putIfAbsent(proposal.transactionId(), new Result(endorser, response.getPayload()));
+            if (first != null
+                    && !first.endorser().equals(endorser)
+                    && !first.payload().equals(response.getPayload())) {
+                print(
+                        proposal,
+                        "MISMATCH",
+                        ": " + first.endorser() + " and " + endorser + " differ in "
+                                + ResultDifference.inDetail(first.payload(), response.getPayload()));
+            }
+        }
+    }
+
+    private void print(UnpackedProposal proposal, String outcome, String detail) {
+        output.accept(ClientText.name(ByteString.copyFromUtf8(proposal.channel())) + " " + outcome + " "
+                + TransactionText.shortened(TransactionText.call(proposal.chaincode(), proposal.arguments())) + detail);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.grapevine.devnet.build;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SourceFilesTest {
+    @TempDir
+    Path root;
+
+    private SourceFiles watch(String manifest, Path... others) throws IOException {
+        write(manifest, "");
+        SourceFiles sources = new SourceFiles(root, Toolchain.of(root), List.of(others), root.resolve("network"));
+        sources.poll();
+        return sources;
+    }
+
+    private Path write(String file, String content) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        return Files.writeString(root.resolve(file), content);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "go.mod, build/asset.go",
+        "go.mod, META-INF/statedb/couchdb/indexes/owner.json",
+        "package.json, lib/asset.js",
+        "package.json, src/dist/asset.ts",
+        "pom.xml, src/main/java/target/Asset.java",
+        "build.gradle, collections_config.json"
+    })
+    void aSourceCountsWhenItIsAddedChangedAndRemoved(String manifest, String source) throws IOException {
+        SourceFiles sources = watch(manifest);
+
+        write(source, "one");
+        assertThat(sources.poll()).contains(Path.of(source));
+        assertThat(sources.poll()).isEmpty();
+        write(source, "three");
+        assertThat(sources.poll()).contains(Path.of(source));
+        Files.delete(root.resolve(source));
+        assertThat(sources.poll()).contains(Path.of(source));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "go.mod, asset_test.go",
+        "go.mod, .#asset.go",
+        "go.mod, network/connection-org1.json",
+        "package.json, package-lock.json",
+        "package.json, dist/asset.js",
+        "package.json, node_modules/shim/index.js",
+        "package.json, output.txt",
+        "pom.xml, dependency-reduced-pom.xml",
+        "pom.xml, target/maven-archiver/pom.properties",
+        "pom.xml, src/main/Asset.java~",
+        "build.gradle, .gradle/gc.properties"
+    })
+    void theFilesOfBuildsEditorsAndTheNetworkDoNotCount(String manifest, String file) throws IOException {
+        SourceFiles sources = watch(manifest);
+
+        write(file, "text");
+
+        assertThat(sources.poll()).isEmpty();
+    }
+
+    @Test
+    void aFileThatIsRewrittenWithTheSameContentDoesNotCount() throws IOException {
+        Path generated = write("lib/index.js", "text");
+        SourceFiles sources = watch("package.json");
+
+        Files.setLastModifiedTime(generated, FileTime.fromMillis(1));
+
+        assertThat(sources.poll()).isEmpty();
+    }
+
+    @Test
+    void aCollectionsFileOutsideTheContractCountsAndACycleOfLinksDoesNoHarm(@TempDir Path elsewhere)
+            throws IOException {
+        Files.createSymbolicLink(root.resolve("again"), root);
+        Path collections = elsewhere.resolve("collections");
+        SourceFiles sources = watch("go.mod", collections);
+
+        Files.writeString(collections, "[]");
+
+        assertThat(sources.poll()).contains(root.relativize(collections));
+    }
+}

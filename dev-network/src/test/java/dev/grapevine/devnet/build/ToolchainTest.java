@@ -1,0 +1,90 @@
+package dev.grapevine.devnet.build;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ToolchainTest {
+    @TempDir
+    Path sources;
+
+    @TempDir
+    Path output;
+
+    private final List<String> commands = new ArrayList<>();
+
+    private List<String> build() throws IOException {
+        return Toolchain.of(sources).build(new Workspace(sources, output, commands::add), false);
+    }
+
+    private Path write(String file, String content) throws IOException {
+        Files.createDirectories(sources.resolve(file).getParent());
+        Path written = Files.writeString(sources.resolve(file), content);
+        assertThat(written.toFile().setExecutable(true)).isTrue();
+        return written;
+    }
+
+    private Path jar(String file, String attributes) throws IOException {
+        Manifest manifest = new Manifest(
+                ByteString.copyFromUtf8("Manifest-Version: 1.0\n" + attributes).newInput());
+        new JarOutputStream(Files.newOutputStream(write(file, "")), manifest).close();
+        return sources.resolve(file);
+    }
+
+    @Test
+    void aCurrentJarRunsFromACopyWithItsLibrariesAndAnOutdatedOneIsBuilt() throws IOException {
+        write("pom.xml", "");
+        write("mvnw", "#!/bin/sh\n");
+        Path jar = jar("target/assets.jar", "Main-Class: Assets\nClass-Path: lib/the%20shim.jar\n");
+        jar("target/assets-sources.jar", "");
+        write("target/half-written.jar", "PK");
+
+        assertThat(build())
+                .endsWith(output.resolve("chaincode.jar") + ":" + sources.resolve("target/lib/the shim.jar"), "Assets");
+        assertThat(commands).isEmpty();
+
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(1));
+        build();
+        assertThat(commands).containsExactly("./mvnw --batch-mode --quiet -Dmaven.test.skip package");
+    }
+
+    @Test
+    void aFailedBuildHasTheCompilersOutputWithoutItsColours() throws IOException {
+        write("build.gradle", "plugins { id 'com.gradleup.shadow' }");
+        write("gradlew", "#!/bin/sh\nprintf '\\033[1mAsset.java:3: error\\033[m' >&2; exit 3");
+
+        assertThatThrownBy(this::build)
+                .hasMessage(
+                        "the build failed: './gradlew --quiet shadowJar' exited with status 3\nAsset.java:3: error");
+    }
+
+    @Test
+    void aBuildWithoutARunnableJarSaysWhatIsMissing() throws IOException {
+        write("pom.xml", "");
+        write("mvnw", "#!/bin/sh\n");
+
+        assertThatThrownBy(this::build).hasMessageStartingWith("the build has left no jar with a Main-Class");
+    }
+
+    @Test
+    void npmStartsANodeContractOnlyIfItsStartScriptIsUnusual() throws IOException {
+        Path shim = write("node_modules/.bin/fabric-chaincode-node", "");
+        write("package.json", "{\"scripts\": {\"start\": \"fabric-chaincode-node start\"}}");
+        assertThat(build()).containsExactly(shim.toString(), "start");
+
+        write("package.json", "{\"scripts\": {\"start\": \"node marbles.js\"}}");
+        assertThat(build()).startsWith("npm", "start");
+        assertThat(commands).isEmpty();
+    }
+}

@@ -1,0 +1,109 @@
+package dev.grapevine.devnet.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.grapevine.crypto.generate.CertificateAuthority;
+import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Specifies the files of a network, and what happens to them at a later start. */
+class NetworkFilesTest {
+    private static final ChannelId CHANNEL = new ChannelId("mychannel");
+    private static final List<String> TWO = List.of("Org1", "Org2");
+
+    @TempDir
+    Path root;
+
+    private Layout complete(List<String> organisations, Topology.User... users) throws IOException {
+        Layout layout =
+                Layout.of(new Topology(organisations, Map.of(CHANNEL.name(), List.of()), List.of(users)), root, 7050);
+        try (DataDirectory data = DataDirectory.open(root)) {
+            new Credentials(layout, data).complete();
+        }
+        return layout;
+    }
+
+    private Block genesis(Layout layout) throws IOException {
+        return new GenesisBlocks(layout, root.resolve("channels"), StateDatabase.COUCHDB).of(CHANNEL);
+    }
+
+    @Test
+    void clientsFindThePathsAndPortsOfTestNetwork() throws IOException {
+        Layout layout = complete(TWO);
+        new ClientFiles(layout, layout.organisation("Org2")).write();
+
+        Path org2 = root.resolve("organizations/peerOrganizations/org2.example.com");
+        assertThat(
+                        List.of(
+                                "users/User1@org2.example.com/msp/signcerts/User1@org2.example.com-cert.pem",
+                                "users/Admin@org2.example.com/msp/keystore/priv_sk",
+                                "peers/peer0.org2.example.com/tls/ca.crt",
+                                "wallet/admin.id",
+                                "../../ordererOrganizations/example.com/orderers/orderer.example.com/msp/tlscacerts/tlsca.example.com-cert.pem"))
+                .allSatisfy(file -> assertThat(org2.resolve(file)).isNotEmptyFile());
+        assertThat(root.resolve("org2.env"))
+                .content()
+                .contains("CORE_PEER_ADDRESS=localhost:9051", "CORE_PEER_LOCALMSPID=Org2MSP");
+        assertThat(YamlText.parse(Files.readString(org2.resolve("connection-org2.yaml"))))
+                .isEqualTo(YamlText.parse(Files.readString(org2.resolve("connection-org2.json"))))
+                .asString()
+                .contains("url=grpcs://localhost:9051", "hostnameOverride=peer0.org2.example.com");
+    }
+
+    @Test
+    void onlyAUserWithChangedAttributesGetsANewCertificate() throws IOException {
+        Organisation org1 = complete(TWO, new Topology.User("alice", "Org1", Map.of("role", "clerk")))
+                .organisation("Org1");
+        String user1 = Files.readString(org1.certificate("User1"));
+
+        complete(TWO, new Topology.User("alice", "Org1", Map.of("role", "auditor")));
+
+        assertThat(org1.certificate("User1")).hasContent(user1);
+        assertThat(PemText.read(org1.certificate("alice"))
+                        .certificates()
+                        .get(0)
+                        .getExtensionValue(CertificateAuthority.ATTRIBUTES))
+                .asString(StandardCharsets.UTF_8)
+                .contains("\"role\":\"auditor\"", "\"hf.EnrollmentID\":\"alice\"");
+    }
+
+    @Test
+    void theKeysOfAnotherNetworkAreLeftAlone() throws IOException {
+        Path foreign = Files.createDirectories(root.resolve("organizations/peerOrganizations/org2.example.com"));
+
+        assertThatThrownBy(() -> complete(TWO)).hasMessageStartingWith(foreign + " holds the keys of another network");
+        assertThat(foreign).isEmptyDirectory();
+        assertThat(root.resolve("organizations/ordererOrganizations")).doesNotExist();
+    }
+
+    @Test
+    void aChannelKeepsItsGenesisBlockAndRefusesOtherMembersOrKeys() throws IOException {
+        assertThat(genesis(complete(TWO))).isEqualTo(genesis(complete(TWO)));
+
+        assertThatThrownBy(() -> genesis(complete(List.of("Org1", "Org2", "Org3"))))
+                .hasMessageContainingAll("--reset", "Org3 (port 11051, CA ");
+        PrivateFiles.deleteTree(root.resolve("organizations"));
+        assertThatThrownBy(() -> genesis(complete(TWO)))
+                .hasMessageStartingWith("channel mychannel was created with other settings");
+    }
+
+    @Test
+    void aDirectoryServesOneNetworkAtATime() throws IOException {
+        try (DataDirectory first = DataDirectory.open(root)) {
+            assertThatThrownBy(() -> DataDirectory.open(root)).hasMessageStartingWith("another network is running");
+        }
+    }
+}
