@@ -62,6 +62,7 @@ public final class DevNetwork implements AutoCloseable {
         layout.requireFreePorts();
         NodeResources resources = NodeResources.create();
         closer.register(resources::close);
+        Nodes.prepare(resources.control());
         Contracts contracts =
                 closer.register(new Contracts(layout, data, resources, NodeSettings.UNLIMITED, plan.output()));
         for (ContractSpec contract : plan.contracts()) {

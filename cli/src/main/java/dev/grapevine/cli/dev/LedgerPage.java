@@ -11,7 +11,6 @@ import dev.grapevine.proto.Printable;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,9 +41,9 @@ final class LedgerPage implements AutoCloseable {
     static LedgerPage start(DevNetwork network, int port) throws IOException {
         HttpServer server = HttpServer.create();
         try {
-            server.bind(new InetSocketAddress(Organisation.LOOPBACK, port), 0);
+            server.bind(Organisation.onLoopback(port), 0);
         } catch (BindException taken) {
-            server.bind(new InetSocketAddress(Organisation.LOOPBACK, 0), 0);
+            server.bind(Organisation.onLoopback(0), 0);
         }
         return new LedgerPage(network, server);
     }

@@ -46,7 +46,7 @@ public record Layout(
         List<Integer> ports = new ArrayList<>(List.of(orderer.port(), chaincodePort));
         organisations.forEach(organisation -> ports.add(organisation.port()));
         for (int port : ports) {
-            InetSocketAddress address = new InetSocketAddress(Organisation.LOOPBACK, port);
+            InetSocketAddress address = Organisation.onLoopback(port);
             try (ServerSocket probe = new ServerSocket()) {
                 probe.bind(address);
             } catch (IOException e) {

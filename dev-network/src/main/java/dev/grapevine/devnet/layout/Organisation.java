@@ -5,6 +5,7 @@ import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.SubjectTemplate;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,10 @@ public record Organisation(OrganisationSpec spec, int port, Path directory) {
         OrganisationSpec spec =
                 new OrganisationSpec(kind, name, domain, true, "ca." + domain, SubjectTemplate.defaults(), nodes, 0);
         return new Organisation(spec, port, spec.folder(base));
+    }
+
+    public static InetSocketAddress onLoopback(int port) {
+        return new Endpoint(LOOPBACK, port).toListen();
     }
 
     public String name() {

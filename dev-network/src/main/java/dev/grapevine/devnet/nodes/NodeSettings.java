@@ -37,6 +37,8 @@ public record NodeSettings(
     /** This timeout stands for none. */
     public static final Duration UNLIMITED = Duration.ofDays(20);
 
+    private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(30);
+
     PeerOptions peer(Organisation organisation) {
         String endpoint = organisation.endpoint().toString();
         Map<String, Object> keys = new HashMap<>();
@@ -46,6 +48,10 @@ public record NodeSettings(
         keys.put("peer.gossip.externalEndpoint", endpoint);
         keys.put("peer.gossip.useLeaderElection", false);
         keys.put("peer.gossip.orgLeader", true);
+        // The first TLS handshakes of a cold JVM can take seconds on a busy build server.
+        keys.put("peer.gossip.dialTimeout", DIAL_TIMEOUT);
+        keys.put("peer.gossip.connTimeout", DIAL_TIMEOUT);
+        keys.put("peer.deliveryclient.connTimeout", DIAL_TIMEOUT);
         // A proposal may wait for a build or a debugger.
         keys.put("peer.gateway.endorsementTimeout", UNLIMITED);
         if (contracts.stream().anyMatch(contract -> contract.spec().debugged())) {

@@ -10,6 +10,7 @@ import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.layout.Organisation;
 import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.ledger.rocks.RocksLibrary;
 import dev.grapevine.orderer.DevelopmentOrderer;
 import dev.grapevine.orderer.OrdererServer;
 import dev.grapevine.peer.GossipPeer;
@@ -17,7 +18,6 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.common.Block;
 
 /** The orderer and the peers, from one start to the next stop. */
@@ -45,6 +46,12 @@ public final class Nodes implements Closeable {
                 NodeSettings.identity(ordering, ordering.node()),
                 SignatureProvider.fastest());
         closer.register(orderer::close);
+    }
+
+    /** Loads the native libraries while the keys are generated. A failure shows when a node needs the library. */
+    public static void prepare(Executor threads) {
+        CompletableFuture<Void> unused = CompletableFuture.supplyAsync(SignatureProvider::fastest, threads)
+                .thenRunAsync(RocksLibrary::load, threads);
     }
 
     /** Starts the nodes, and returns when every peer can get its contracts endorsed by the others. */
@@ -84,7 +91,7 @@ public final class Nodes implements Closeable {
         Path tls = layout.orderer().node().resolve("tls");
         OrdererServer server = OrdererServer.start(
                 orderer,
-                new InetSocketAddress(Organisation.LOOPBACK, layout.orderer().port()),
+                Organisation.onLoopback(layout.orderer().port()),
                 Optional.of(new OrdererServer.Tls(
                         TlsCredentials.ofFiles(tls.resolve("server.crt"), tls.resolve("server.key")), List.of())),
                 settings.resources());
