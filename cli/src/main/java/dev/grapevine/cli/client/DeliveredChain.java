@@ -15,6 +15,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -40,6 +41,7 @@ public final class DeliveredChain implements GoPeerBlocks {
     private final Supplier<Connection> connections;
     private final String channel;
     private final BooleanSupplier isCancelled;
+    private final LongSupplier nanoTime;
     private @Nullable Call call;
     private long knownHeight;
 
@@ -48,6 +50,12 @@ public final class DeliveredChain implements GoPeerBlocks {
      * @param isCancelled ends a wait for the peer with a {@link CancellationException}
      */
     public DeliveredChain(Supplier<Connection> connections, String channel, BooleanSupplier isCancelled) {
+        this(connections, channel, isCancelled, System::nanoTime);
+    }
+
+    DeliveredChain(
+            Supplier<Connection> connections, String channel, BooleanSupplier isCancelled, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.isCancelled = isCancelled;
         this.connections = connections;
         this.channel = channel;
@@ -55,8 +63,13 @@ public final class DeliveredChain implements GoPeerBlocks {
 
     @Override
     public Optional<Block> read(long number) throws IOException {
-        if (call != null && (call.next != number || System.nanoTime() - call.lastResponse > SILENCE.toNanos())) {
+        if (call != null && call.next != number) {
             close();
+        }
+        if (call != null && nanoTime.getAsLong() - call.lastResponse > SILENCE.toNanos()) {
+            close();
+            // A frozen peer is as silent as an idle channel, but only an idle peer sends its newest block.
+            knownHeight = height();
         }
         try {
             if (call == null) {
@@ -83,8 +96,8 @@ public final class DeliveredChain implements GoPeerBlocks {
 
     /** Waits for a block that the peer has. */
     private Block await(Call open, Duration timeout) throws InterruptedIOException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (System.nanoTime() - deadline < 0) {
+        long deadline = nanoTime.getAsLong() + timeout.toNanos();
+        while (nanoTime.getAsLong() - deadline < 0) {
             Optional<Block> block = open.poll(STEP);
             if (block.isPresent()) {
                 return block.get();
@@ -104,7 +117,7 @@ public final class DeliveredChain implements GoPeerBlocks {
         }
     }
 
-    private static final class Call extends ClientCall.Listener<DeliverResponse> {
+    private final class Call extends ClientCall.Listener<DeliverResponse> {
         /** In place of the first number, this asks for the newest block alone. */
         static final long NEWEST = -1;
 
@@ -115,7 +128,7 @@ public final class DeliveredChain implements GoPeerBlocks {
         private final BlockingQueue<Supplier<Block>> responses = new LinkedBlockingQueue<>();
 
         private long next;
-        private long lastResponse = System.nanoTime();
+        private long lastResponse = nanoTime.getAsLong();
 
         Call(Connection connection, String channel, long first) {
             this.connection = connection;
@@ -174,7 +187,7 @@ public final class DeliveredChain implements GoPeerBlocks {
             }
             Block block = response.get();
             next++;
-            lastResponse = System.nanoTime();
+            lastResponse = nanoTime.getAsLong();
             call.request(1);
             return Optional.of(block);
         }
