@@ -1,7 +1,6 @@
 package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.conflict.Conflict;
 import dev.grapevine.ledger.conflict.ConflictReasons;
 import dev.grapevine.ledger.conflict.ReadCheck;
@@ -18,6 +17,7 @@ import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.reason.Reason;
+import dev.grapevine.ledger.reason.Wording;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StateStore;
@@ -37,13 +37,9 @@ import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The pass over the transactions of one block, in their order. */
 final class BlockPass {
-    private static final Logger LOG = LoggerFactory.getLogger(BlockPass.class);
-
     private final long number;
     private final StateStore store;
     private final StateDatabase database;
@@ -186,20 +182,8 @@ final class BlockPass {
                 : explain(conflict.code(), () -> new ConflictReasons(number, store, updates.updates()).of(conflict));
     }
 
-    /** A bug in an explanation must neither change a validation code nor stop the channel. */
     private Reason explain(TxValidationCode code, Supplier<Reason> explanation) {
-        try {
-            return explanation.get();
-        } catch (LedgerException e) {
-            throw e;
-        } catch (RuntimeException e) {
-            LOG.error(
-                    "Cannot explain an invalid transaction; please report this bug: block={} index={}",
-                    number,
-                    ids.size(),
-                    e);
-            return new Reason(code, "The explanation has failed, and the peer's log has the cause.");
-        }
+        return Wording.guarded(code, new Height(number, ids.size()), explanation);
     }
 
     private void apply(Invocation invocation, Height version) {

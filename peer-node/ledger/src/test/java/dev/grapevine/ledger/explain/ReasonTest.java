@@ -14,9 +14,13 @@ import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.ReasonCheck;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
+import dev.grapevine.ledger.endorsement.Signatures;
+import dev.grapevine.ledger.form.KeyAccess;
+import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
+import dev.grapevine.ledger.update.CouchDbRules;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
 import java.util.Collections;
@@ -224,5 +228,31 @@ class ReasonTest {
                 Map.of(),
                 new TreeMap<>(Map.of(2, reason)),
                 false);
+    }
+
+    /** Here and in the next test, a null stands for a bug in the code that words a reason. */
+    @Test
+    void aFailureToWordARefusedWriteKeepsItsCode() {
+        ByteString reserved = ByteString.copyFromUtf8("_reserved");
+        KeyAccess keys = new KeyAccess(
+                null,
+                List.of(),
+                List.of(new KeyAccess.Write(reserved, reserved, false, false)),
+                List.of(),
+                ByteString.EMPTY);
+
+        Reason reason = CouchDbRules.refusal(
+                new ReadWriteSet(List.of(new ReadWriteSet.Namespace(reserved, keys, List.of(), List.of()))));
+
+        assertThat(reason.code()).isEqualTo(TxValidationCode.INVALID_WRITESET);
+        assertThat(reason.text()).startsWith("The explanation has failed");
+    }
+
+    @Test
+    void aFailureToWordABadCreatorKeepsItsCode() {
+        Reason reason = new Signatures(channel.config().msps()).whyNotByMember(null);
+
+        assertThat(reason.code()).isEqualTo(TxValidationCode.BAD_CREATOR_SIGNATURE);
+        assertThat(reason.text()).startsWith("The explanation has failed");
     }
 }

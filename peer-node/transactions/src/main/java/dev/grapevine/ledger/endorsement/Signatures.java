@@ -8,6 +8,7 @@ import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.reason.Reason;
+import dev.grapevine.ledger.reason.Wording;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.cache.CacheBudget;
@@ -88,9 +89,9 @@ public final class Signatures {
 
     /** Explains why a signature is not {@linkplain #isByMember by a member}. */
     public Reason whyNotByMember(SignedData signed) {
-        return new Reason(
+        return Wording.guarded(
                 TxValidationCode.BAD_CREATOR_SIGNATURE,
-                signer(signed.identity())
+                () -> signer(signed.identity())
                         .map(creator -> "The creator is " + SignerText.of(creator) + ", but "
                                 + (signed.signature().isEmpty()
                                         ? "the transaction has no signature"

@@ -6,6 +6,7 @@ import dev.grapevine.ledger.form.KeyAccess.Write;
 import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.ledger.reason.Reason;
+import dev.grapevine.ledger.reason.Wording;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
@@ -21,21 +22,26 @@ public final class CouchDbRules {
     public static @Nullable Reason refusal(ReadWriteSet transaction) {
         for (ReadWriteSet.Namespace namespace : transaction.namespaces()) {
             for (Write write : namespace.publicKeys().writes()) {
-                Optional<String> why = keyRefusal(write.key())
-                        .map(error -> write.key().isEmpty() ? "an empty key" : "a key that begins with an underscore")
-                        .or(() -> JsonObject.findName(write.value(), CouchDbRules::isReserved)
-                                .map(name -> "a value with the reserved field "
-                                        + ClientText.quoted(ByteString.copyFromUtf8(name))));
-                if (why.isPresent()) {
-                    return new Reason(
+                if (keyRefusal(write.key()).isPresent()
+                        || valueRefusal(write.value()).isPresent()) {
+                    return Wording.guarded(
                             TxValidationCode.INVALID_WRITESET,
-                            "The transaction writes "
+                            () -> "The transaction writes "
                                     + ClientText.keyIn(namespace.publicKeys().space(), write.key())
-                                    + ", but CouchDB cannot store " + why.get() + ".");
+                                    + ", but CouchDB cannot store " + refusedPart(write) + ".");
                 }
             }
         }
         return null;
+    }
+
+    private static String refusedPart(Write write) {
+        if (keyRefusal(write.key()).isPresent()) {
+            return write.key().isEmpty() ? "an empty key" : "a key that begins with an underscore";
+        }
+        String field =
+                JsonObject.findName(write.value(), CouchDbRules::isReserved).orElseThrow();
+        return "a value with the reserved field " + ClientText.quoted(ByteString.copyFromUtf8(field));
     }
 
     /** Fabric's error for a key that CouchDB cannot store; empty if the key is allowed. */
