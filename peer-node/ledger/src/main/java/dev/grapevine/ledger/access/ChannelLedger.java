@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.access;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.blockstore.StoredBlock;
@@ -77,11 +78,15 @@ public final class ChannelLedger {
     private final Executor readers;
     private final TransactionWatch watch;
 
+    /** A count of conflicts reads many rows without a pause, so all counts share one of the readers' threads. */
+    private final Executor counts;
+
     /** @param readers where questions are answered; they wait for the disk */
     @Internal
     public ChannelLedger(RocksLedger ledger, Executor readers) {
         this.ledger = ledger;
         this.readers = readers;
+        this.counts = MoreExecutors.newSequentialExecutor(readers);
         this.watch = new TransactionWatch(ledger);
     }
 
@@ -285,13 +290,13 @@ public final class ChannelLedger {
 
     /**
      * Lists the keys that have caused the most conflicts. The count covers the blocks of the newest 100,000 invalid
-     * transactions at most.
+     * transactions at most. Counts run one at a time, and one that is cancelled before its turn is skipped.
      *
      * @param fromBlock the first block to count
      * @param limit the maximum number of keys of each chaincode, from 1 to 100
      */
     public CompletableFuture<Contention> conflicts(long fromBlock, int limit) {
-        return ask(() -> ContendedKeys.of(ledger.chain(), fromBlock, limit));
+        return CompletableFuture.supplyAsync(() -> ContendedKeys.of(ledger.chain(), fromBlock, limit), counts);
     }
 
     /**

@@ -82,6 +82,19 @@ class ChannelLedgerTest {
     }
 
     @Test
+    void countsOfConflictsTakeOneThreadHoweverManyAreRequested() {
+        List<Runnable> tasks = new ArrayList<>();
+        ChannelLedger shared = new ChannelLedger(stored, tasks::add);
+
+        List<CompletableFuture<?>> counts =
+                List.of(shared.conflicts(0, 1), shared.conflicts(0, 2), shared.conflicts(1, 1));
+
+        assertThat(tasks).hasSize(1);
+        tasks.get(0).run();
+        assertThat(counts).allSatisfy(count -> assertThat(count).isCompleted());
+    }
+
+    @Test
     void answersWithKeysAsTheyAreAndWere() throws Exception {
         append(1, 60);
 

@@ -27,8 +27,10 @@ final class ExplanationQueries {
 
     static CompletableFuture<ByteString> conflicts(ChannelLedger ledger, ByteString fromBlock, ByteString limit) {
         return CompletableFuture.completedFuture(ledger)
-                .thenCompose(open -> open.conflicts(number(fromBlock), Ints.saturatedCast(number(limit))))
-                .thenApply(contention -> contention.toMessage().toByteString());
+                .thenCompose(open -> ClientRead.answer(
+                        open.conflicts(number(fromBlock), Ints.saturatedCast(number(limit))),
+                        contention -> contention.toMessage().getSerializedSize(),
+                        contention -> contention.toMessage().toByteString()));
     }
 
     private static long number(ByteString text) {
