@@ -9,7 +9,7 @@ final class LeaderTrials {
     /** These blocks precede a failure, so that it hits a network that is disseminating. */
     private static final int LEADING_BLOCKS = 4;
     /** The blocks of this period are signed before a trial. */
-    private static final int EXPECTED_SECONDS = 45;
+    static final int EXPECTED_SECONDS = 45;
 
     private final Organisation organisation;
     private final Traffic traffic;

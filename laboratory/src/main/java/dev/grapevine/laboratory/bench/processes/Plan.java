@@ -8,6 +8,9 @@ final class Plan {
     private static final int MAX_PEERS = 100;
     private static final int MAX_TRANSACTIONS = 500;
 
+    /** This is the heap that a usual transaction needs, with room for the garbage collector. */
+    private static final int TRANSACTION_BYTES = 6000;
+
     @Option(
             names = "--peers",
             paramLabel = "N",
@@ -88,6 +91,16 @@ final class Plan {
         }
         if (warmUp < 0 || kills < 0 || freezes < 0 || starts < 0) {
             throw new WrongUsage("--warm-up, --kills, --freezes and --starts must not be negative");
+        }
+    }
+
+    /** Refuses a plan whose transactions, which are signed beforehand, cannot fit into the heap. */
+    void requireFit(long heapBytes) {
+        double signed = blocks() + (kills > 0 || freezes > 0 ? LeaderTrials.EXPECTED_SECONDS * rate : 0);
+        double bytes = signed * Math.max(transactions, Workload.USUAL_TRANSACTIONS) * TRANSACTION_BYTES;
+        if (bytes > heapBytes) {
+            throw new WrongUsage("the signed transactions need " + ((long) bytes >> 20) + " MiB, but the heap has "
+                    + (heapBytes >> 20) + " MiB; lower --cold, --warm-up, --warm, --rate or --transactions");
         }
     }
 

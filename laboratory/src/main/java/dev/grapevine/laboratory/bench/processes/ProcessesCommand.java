@@ -86,6 +86,7 @@ public final class ProcessesCommand implements Callable<Integer> {
             return Supervisor.run(
                     root.getParseResult().originalArgs(), directory, !loopback, own.getOut(), own.getErr());
         }
+        plan.requireFit(Runtime.getRuntime().maxMemory());
         Supervisor.killChildrenAtExit();
         JsonNode report = Json.of(new Driver(plan, assignment.get(), goPeer, goOrderer, output::remark).run(chosen));
         output.print(report, Report.text(report));

@@ -6,6 +6,7 @@ import dev.grapevine.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,5 +38,14 @@ class ProcessesCommandTest {
 
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err()).contains("is not empty");
+    }
+
+    @Test
+    @Tag("system")
+    void theDriverRefusesMoreBlocksThanItsHeapHolds() {
+        CommandRun run = CommandRun.of("bench", "processes", "--loopback", "--warm-up", "2000000000");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("the signed transactions need");
     }
 }
