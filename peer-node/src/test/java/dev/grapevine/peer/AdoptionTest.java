@@ -16,9 +16,12 @@ import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.MemoryStateStore;
+import dev.grapevine.ledger.takeover.GoLedgerList;
 import dev.grapevine.ledger.takeover.GoPeerChains;
 import dev.grapevine.node.NodeResources;
+import dev.grapevine.peer.shadow.Adoption;
 import dev.grapevine.peer.shadow.Shadow;
+import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.peer.shadow.ShadowQuestions;
 import dev.grapevine.peer.shadow.ShadowReport;
 import dev.grapevine.peer.shadow.ShadowSettings;
@@ -50,6 +53,8 @@ import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer that takes over a Go peer's directory adopts the ledgers of its shadow. */
 @Tag("system")
@@ -194,8 +199,7 @@ class AdoptionTest {
         assertThatThrownBy(() -> open(directory, true)).hasMessageContaining("has adopted the ledgers");
     }
 
-    @Test
-    void aShadowThatBeganWithASnapshotDoesNotReplaceAWholeChain() throws Exception {
+    private Shadow openWithSnapshot(Path directory) throws IOException {
         Replay replay =
                 new Replay(new MemoryStateStore(), StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run);
         List<Block> first = new ArrayList<>();
@@ -207,12 +211,36 @@ class AdoptionTest {
         replay.run(first.iterator(), block -> {});
         Path snapshot = Files.createDirectory(root.resolve("snapshot"));
         replay.snapshot(snapshot);
-        Path directory = root.resolve("shadow");
-        try (Shadow shadow = Shadow.open(
+        return Shadow.open(
                 directory,
                 ShadowSource.ofDirectory(new GoPeerChains(data()), List.of(LAB)),
                 new ShadowSettings(
-                        Optional.of(StateDatabase.LEVELDB), Optional.of(ORG1), List.of(snapshot), 0, 0, true))) {
+                        Optional.of(StateDatabase.LEVELDB), Optional.of(ORG1), List.of(snapshot), 0, 0, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"checking the snapshot", "loading the snapshot"})
+    void aShadowStopsWithinASnapshotAndLeavesNoLedger(String step) throws Exception {
+        Path directory = root.resolve("shadow");
+        try (Shadow shadow = openWithSnapshot(directory)) {
+            shadow.run(
+                    status -> {
+                        if (status.contains(step)) {
+                            shadow.stop();
+                        }
+                    },
+                    report -> {});
+
+            assertThat(shadow.hasFailed()).isFalse();
+        }
+
+        assertThat(directory.resolve("ledgers")).isEmptyDirectory();
+    }
+
+    @Test
+    void aShadowThatBeganWithASnapshotDoesNotReplaceAWholeChain() throws Exception {
+        Path directory = root.resolve("shadow");
+        try (Shadow shadow = openWithSnapshot(directory)) {
             shadow.run(Progress.NONE, report -> {});
         }
 
@@ -232,6 +260,44 @@ class AdoptionTest {
             assertThat(shadow.run(Progress.NONE, report -> {}).differentBlocks())
                     .isEqualTo(1);
         }
+    }
+
+    @Test
+    void aChannelThatTheGoPeerHasHalfRemovedIsNotAdopted() throws Exception {
+        Path directory = shadowOnce(root.resolve("shadow"));
+        GoLedgerList.beginRemoval(data(), LAB);
+
+        assertRefused(options(directory), "has no channel lab; if it has left that channel, delete");
+    }
+
+    @Test
+    void aPeerThatIsKilledWhileItWaitsForTheShadowDoesNotBlockIt() throws Exception {
+        Path directory = shadowOnce(root.resolve("shadow"));
+        FutureTask<Boolean> adoption = new FutureTask<>(() -> {
+            new Adoption(new ShadowDirectory(directory), data(), StateDatabase.LEVELDB, ORG1).run();
+            return true;
+        });
+        List<String> leftBehind;
+        try (Shadow busy = open(directory, false)) {
+            new Thread(adoption).start();
+            eventually(() -> assertThat(adoptionFiles(directory)).isNotEmpty());
+            leftBehind = adoptionFiles(directory);
+        }
+        adoption.get(1, TimeUnit.MINUTES);
+        Path afterKill = root.resolve("after-kill");
+        open(afterKill, true).close();
+        for (String name : leftBehind) {
+            Files.createFile(afterKill.resolve(name));
+        }
+
+        try (Shadow shadow = open(afterKill, true)) {
+            assertThat(shadow.run(Progress.NONE, report -> {}).channels().get(0).height())
+                    .isEqualTo(31);
+        }
+    }
+
+    private static List<String> adoptionFiles(Path directory) {
+        return List.of(directory.toFile().list((parent, name) -> name.matches("adopt[a-z-]+")));
     }
 
     static final class InMemory implements TempDirFactory {

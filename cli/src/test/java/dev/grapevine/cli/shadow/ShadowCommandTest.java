@@ -16,6 +16,7 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.MemoryStateStore;
 import dev.grapevine.ledger.takeover.GoBlockFile;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.Sha256;
@@ -249,6 +250,21 @@ class ShadowCommandTest {
 
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out()).contains("Block 9 differs", "The commit hash is");
+    }
+
+    @Test
+    void aChannelThatIsNoLongerFollowedKeepsItsDifferences() throws IOException {
+        store(withMetadata(5, BlockMetadataIndex.SIGNATURES, signatures -> ByteString.EMPTY)
+                .subList(0, 10));
+        GoBlockFile unused = new GoBlockFile(goPeer(), "other", HandmadeChannel.genesisOf(new ChannelId("other")));
+        run();
+
+        CommandRun run = run("--channel=other");
+
+        assertThat(run.out()).contains("Block 5 differs", "--channel does not name it");
+        assertThat(run.exitCode()).isEqualTo(1);
+        PrivateFiles.deleteTree(shadow().resolve("ledgers/" + CHANNEL));
+        assertThat(run("--channel=other").exitCode()).isZero();
     }
 
     @Test

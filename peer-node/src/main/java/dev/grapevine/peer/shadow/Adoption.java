@@ -74,9 +74,7 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
         }
         try {
             checkSettings();
-            // A running shadow stops when it sees the mark, and none starts afterwards.
-            new DurableFile(shadow.adoptionMark()).replace((storage + "\n").getBytes(StandardCharsets.UTF_8));
-            adoptOrUnmark();
+            adopt();
         } catch (IOException | LedgerException e) {
             throw new IOException(
                     "the shadow's ledgers cannot be adopted: " + Printable.reason(e)
@@ -126,12 +124,20 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
         }
     }
 
-    private void adoptOrUnmark() throws IOException {
-        try (FolderLock lock = shadow.lock(STOP_TIMEOUT)) {
+    private void adopt() throws IOException {
+        try (FolderLock lock = shadow.lockForAdoption(STOP_TIMEOUT)) {
             // Another peer may have had the lock first.
             requireUnclaimed();
             lock.claim();
+            adoptOrUnmark();
+        }
+    }
+
+    private void adoptOrUnmark() throws IOException {
+        try {
             List<String> adopted = checkLedgers();
+            // No shadow starts after this mark, because it could not tell whether a link to its ledgers exists.
+            new DurableFile(shadow.adoptionMark()).replace((storage + "\n").getBytes(StandardCharsets.UTF_8));
             boolean isMoved = moveOrLink();
             markComplete();
             LOG.info(
@@ -152,7 +158,7 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
         List<String> heights = new ArrayList<>();
         try (LedgerDirectory ledgers = shadow.openLedgers()) {
             for (ChannelId channel : ledgers.joined()) {
-                if (!goPeer.channels().contains(channel)) {
+                if (!goPeer.hasJoined(channel)) {
                     throw new IOException("the Go peer in " + storage + " has no channel " + channel
                             + "; if it has left that channel, delete "
                             + shadow.ledgers().resolve(channel.name()));

@@ -19,6 +19,7 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.proto.shadow.ShadowState;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +27,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -40,6 +40,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 
 /**
@@ -57,7 +58,7 @@ public final class Shadow implements AutoCloseable {
     private final ShadowSource source;
     private final ShadowSettings settings;
     private final ShadowState earlier;
-    private final Map<ChannelId, Snapshot> snapshots = new HashMap<>();
+    private final ShadowSnapshots snapshots;
     private final FolderLock lock;
     private final LedgerDirectory ledgers;
     private final SignatureProvider provider = SignatureProvider.fastest();
@@ -77,15 +78,8 @@ public final class Shadow implements AutoCloseable {
         this.settings = settings;
         this.lock = lock;
         directory.requireNotAdopted();
-        for (Path snapshot : settings.snapshots()) {
-            Snapshot opened = Snapshot.open(snapshot);
-            ChannelId channel = opened.metadata().channel();
-            if (!source.channels().contains(channel)) {
-                throw new IOException(
-                        snapshot + " is a snapshot of channel " + channel + ", which the shadow does not follow");
-            }
-            snapshots.put(channel, opened);
-        }
+        directory.withdrawRequest();
+        this.snapshots = new ShadowSnapshots(source, settings.snapshots());
         this.earlier = resume(directory, settings);
         directory.save(earlier);
         // Otherwise the first command that asks would create it, possibly as another user.
@@ -146,13 +140,18 @@ public final class Shadow implements AutoCloseable {
                 throw new CancellationException();
             }
         });
-        findChannels();
-        if (channels.isEmpty()) {
+        ShadowSnapshots.Limits limits = (bytes, status) -> {
+            requireSpace(reports);
+            pace.read(bytes, status);
+        };
+        if (source.channels().isEmpty()) {
             throw new IOException(source.description() + " has no channel");
         }
+        findChannels(limits);
         long nextReport = System.nanoTime() + REPORT_NANOS;
         boolean hasReachedTip = settings.once();
         try {
+            snapshots.checkGiven(ledgers, limits);
             while (!isOver()) {
                 requireSpace(reports);
                 long bytes = 0;
@@ -168,13 +167,15 @@ public final class Shadow implements AutoCloseable {
                                     .map(ShadowedChannel::progress)
                                     .collect(Collectors.joining("; ")));
                 }
-                boolean isNewAtTip =
-                        !hasReachedTip && channels.values().stream().allMatch(ShadowedChannel::isAtTip);
+                boolean isNewAtTip = !hasReachedTip
+                        && channels.values().stream()
+                                .filter(ShadowedChannel::isFollowed)
+                                .allMatch(ShadowedChannel::isAtTip);
                 if (isNewAtTip || System.nanoTime() - nextReport >= 0) {
                     hasReachedTip |= isNewAtTip;
                     reports.publish(report());
                     nextReport = System.nanoTime() + REPORT_NANOS;
-                    findChannels();
+                    findChannels(limits);
                     if (isNewAtTip) {
                         progress.announce("the shadow has caught up, and follows new blocks until it is stopped");
                     }
@@ -184,9 +185,11 @@ public final class Shadow implements AutoCloseable {
                 }
             }
         } catch (CancellationException stopped) {
-            // The rounds are complete, and only a pause or a wait for the Go peer was cut short.
+            // The rounds are complete, and only a pause, a snapshot or a wait for the Go peer was cut short.
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
         }
-        if (directory.isAdopted()) {
+        if (directory.isWantedByPeer()) {
             progress.announce("a peer adopts the ledgers, so the shadow stops");
         }
         ShadowReport last = report();
@@ -200,7 +203,7 @@ public final class Shadow implements AutoCloseable {
     }
 
     private boolean mustStop() {
-        return isStopping || directory.isAdopted();
+        return isStopping || directory.isWantedByPeer();
     }
 
     /** Makes {@link #run} return after its current round. Any thread may call it. */
@@ -223,24 +226,30 @@ public final class Shadow implements AutoCloseable {
         }
     }
 
-    private void findChannels() throws IOException {
-        for (ChannelId channel : source.channels()) {
-            ShadowedChannel followed = channels.computeIfAbsent(
+    private void findChannels(ShadowSnapshots.Limits limits) throws IOException {
+        List<ChannelId> listed = source.channels();
+        for (ChannelId channel :
+                Stream.concat(listed.stream(), ledgers.joined().stream()).toList()) {
+            ShadowedChannel known = channels.computeIfAbsent(
                     channel,
                     name -> new ShadowedChannel(
                             name,
                             source.blocks(name, this::mustStop),
                             directory.differences(name),
-                            blocks -> openLedger(name, blocks),
+                            blocks -> openLedger(name, blocks, limits),
                             settings.once()));
+            if (listed.contains(channel)) {
+                known.follow();
+            }
             // The report must have the findings of earlier runs, even if this one stops before the channel's turn.
             if (ledgers.contains(channel)) {
-                followed.open();
+                known.open();
             }
         }
     }
 
-    private ShadowLedger openLedger(ChannelId channel, GoPeerBlocks blocks) throws IOException {
+    private ShadowLedger openLedger(ChannelId channel, GoPeerBlocks blocks, ShadowSnapshots.Limits limits)
+            throws IOException {
         ValidationSettings validation = new ValidationSettings(
                 StateDatabase.valueOf(earlier.getStateDatabase()),
                 provider,
@@ -251,16 +260,17 @@ public final class Shadow implements AutoCloseable {
                                 new MspId(earlier.getMspId()),
                                 PrivateDataKeys.TRANSIENTSTORE_MAX_BLOCK_RETENTION.defaultValue()));
         if (!ledgers.contains(channel)) {
-            create(channel, blocks, validation);
+            create(channel, blocks, validation, limits);
         }
         return ShadowLedger.open(channel, ledgers.database(channel), validation, directory.differences(channel));
     }
 
-    private void create(ChannelId channel, GoPeerBlocks blocks, ValidationSettings validation) throws IOException {
+    private void create(
+            ChannelId channel, GoPeerBlocks blocks, ValidationSettings validation, ShadowSnapshots.Limits limits)
+            throws IOException {
         // This fails with the cause if the Go peer cannot be reached, or lacks the channel.
         long unused = blocks.height();
-        Optional<Path> offered = snapshots.containsKey(channel) ? Optional.empty() : source.snapshot(channel);
-        Snapshot snapshot = offered.isPresent() ? Snapshot.open(offered.get()) : snapshots.get(channel);
+        Snapshot snapshot = snapshots.of(channel, limits);
         try {
             if (snapshot != null) {
                 ledgers.create(snapshot, validation);

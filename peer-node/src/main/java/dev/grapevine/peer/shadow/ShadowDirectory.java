@@ -12,10 +12,12 @@ import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.shadow.ShadowState;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -79,6 +81,42 @@ public record ShadowDirectory(Path path) {
 
     FolderLock lock(Duration timeout) throws IOException {
         return FolderLock.take(path, FolderFormat.CURRENT, timeout, () -> false);
+    }
+
+    /** Makes a running shadow stop. The request is repeated, because a shadow that starts meanwhile withdraws it. */
+    FolderLock lockForAdoption(Duration timeout) throws IOException {
+        try {
+            return FolderLock.take(path, FolderFormat.CURRENT, timeout, () -> {
+                requestAdoption();
+                return false;
+            });
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        } finally {
+            withdrawRequest();
+        }
+    }
+
+    private Path adoptionRequest() {
+        return path.resolve("adoption-requested");
+    }
+
+    private void requestAdoption() {
+        try {
+            Files.write(adoptionRequest(), new byte[0]);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Removes the request for an adoption, which a killed peer may have left. */
+    void withdrawRequest() throws IOException {
+        Files.deleteIfExists(adoptionRequest());
+    }
+
+    /** Whether a running shadow must stop for a peer. */
+    boolean isWantedByPeer() {
+        return Files.exists(adoptionRequest()) || isAdopted();
     }
 
     Optional<ShadowState> state() throws IOException {

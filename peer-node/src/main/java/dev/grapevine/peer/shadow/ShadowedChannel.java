@@ -44,6 +44,7 @@ final class ShadowedChannel implements AutoCloseable {
 
     private @Nullable ShadowLedger ledger;
     private @Nullable String problem;
+    private boolean isFollowed;
     private boolean hasStopped;
     private boolean isBroken;
     private boolean wasRoundFull;
@@ -62,6 +63,15 @@ final class ShadowedChannel implements AutoCloseable {
         this.differences = differences;
         this.opening = opening;
         this.once = once;
+    }
+
+    /** Begins the rounds. Until then, the channel only reports what earlier runs have found. */
+    void follow() {
+        isFollowed = true;
+    }
+
+    boolean isFollowed() {
+        return isFollowed;
     }
 
     /** Returns the ledger, which the first call opens or creates. */
@@ -161,7 +171,7 @@ final class ShadowedChannel implements AutoCloseable {
 
     /** Whether no further round can achieve anything. */
     boolean isFinished() {
-        return hasStopped || (once && (problem != null || isAtTip()));
+        return !isFollowed || hasStopped || (once && (problem != null || isAtTip()));
     }
 
     boolean isAtTip() {
@@ -174,7 +184,9 @@ final class ShadowedChannel implements AutoCloseable {
     }
 
     Optional<String> problem() {
-        return Optional.ofNullable(problem);
+        return isFollowed
+                ? Optional.ofNullable(problem)
+                : Optional.of("the Go peer has left it, or --channel does not name it; these are earlier results");
     }
 
     Optional<Chain> chain() {

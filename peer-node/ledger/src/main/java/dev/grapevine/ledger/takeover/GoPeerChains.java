@@ -31,6 +31,12 @@ public record GoPeerChains(Path root) {
                 : Optional.of(couchDb ? StateDatabase.COUCHDB : StateDatabase.LEVELDB);
     }
 
+    /** Whether the Go peer has a channel that is neither half created nor half removed. */
+    public boolean hasJoined(ChannelId channel) throws IOException {
+        GoPeerFolder goPeer = new GoPeerFolder(root);
+        return goPeer.has(channel) && goPeer.status(channel) != GoPeerFolder.Status.INCOMPLETE;
+    }
+
     public boolean isPaused(ChannelId channel) throws IOException {
         return new GoPeerFolder(root).status(channel) == GoPeerFolder.Status.PAUSED;
     }

@@ -7,6 +7,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongConsumer;
 
 /** Reads numbers and bytes from a file of a snapshot, whoever has made it. */
 final class RecordReader implements AutoCloseable {
@@ -17,14 +18,14 @@ final class RecordReader implements AutoCloseable {
     private final BufferedInputStream file;
     private final CodedInputStream input;
 
-    RecordReader(Path path) throws IOException {
+    RecordReader(Path path, LongConsumer reads) throws IOException {
         this.path = path;
         file = new BufferedInputStream(Files.newInputStream(path), 1 << 16);
         if (file.read() != SnapshotFile.FORMAT) {
             file.close();
             throw new InvalidSnapshotException(path + " has an unsupported format");
         }
-        input = CodedInputStream.newInstance(file);
+        input = CodedInputStream.newInstance(new WatchedInput(file, reads));
         input.setSizeLimit(MAX_RECORD);
     }
 

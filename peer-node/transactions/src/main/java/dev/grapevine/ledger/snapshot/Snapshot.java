@@ -8,6 +8,7 @@ import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.StoreView.CollectionsRecord;
 import dev.grapevine.ledger.store.StoreView.StateRecord;
 import dev.grapevine.ledger.store.StoreView.Visitor;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * The files of a snapshot, found undamaged. The check says nothing about the files' author: compare {@link SnapshotMetadata#hash} with the
@@ -25,10 +27,17 @@ import java.util.Map;
 public final class Snapshot {
     private final Path folder;
     private final SnapshotMetadata metadata;
+    private final LongConsumer loading;
 
-    private Snapshot(Path folder, SnapshotMetadata metadata) {
+    private Snapshot(Path folder, SnapshotMetadata metadata, LongConsumer loading) {
         this.folder = folder;
         this.metadata = metadata;
+        this.loading = loading;
+    }
+
+    /** Reads the name of a snapshot's channel, without checking its data files. */
+    public static ChannelId channelOf(Path folder) throws IOException {
+        return SnapshotMetadata.read(folder).channel();
     }
 
     /**
@@ -37,6 +46,16 @@ public final class Snapshot {
      * @throws InvalidSnapshotException if anything is missing or damaged
      */
     public static Snapshot open(Path folder) throws IOException {
+        return open(folder, bytes -> {}, bytes -> {});
+    }
+
+    /**
+     * Opens a snapshot whose reads are watched. A listener may pause the reading, or end it with an exception.
+     *
+     * @param checking receives the size of each read of this method
+     * @param loading receives the size of each later read
+     */
+    public static Snapshot open(Path folder, LongConsumer checking, LongConsumer loading) throws IOException {
         SnapshotMetadata metadata = SnapshotMetadata.read(folder);
         for (Map.Entry<String, String> file : metadata.files().entrySet()) {
             Path path = folder.resolve(file.getKey()).normalize();
@@ -44,16 +63,16 @@ public final class Snapshot {
                 throw new InvalidSnapshotException(
                         "the snapshot in " + folder + " lacks its file '" + file.getKey() + "'");
             }
-            if (!hash(path).equals(file.getValue())) {
+            if (!hash(path, checking).equals(file.getValue())) {
                 throw new InvalidSnapshotException(path + " is damaged: its hash is not the one in the metadata");
             }
         }
-        return new Snapshot(folder, metadata);
+        return new Snapshot(folder, metadata, loading);
     }
 
-    private static String hash(Path file) throws IOException {
+    private static String hash(Path file, LongConsumer reads) throws IOException {
         MessageDigest digest = SnapshotFile.sha256();
-        try (InputStream content = new DigestInputStream(Files.newInputStream(file), digest)) {
+        try (InputStream content = new DigestInputStream(new WatchedInput(Files.newInputStream(file), reads), digest)) {
             content.transferTo(OutputStream.nullOutputStream());
         }
         return Hex.of(ByteString.copyFrom(digest.digest()));
@@ -135,8 +154,8 @@ public final class Snapshot {
                     "the snapshot in " + folder + " has only one of " + name + ".data and " + name + ".metadata");
         }
         if (counted) {
-            try (RecordReader counts = new RecordReader(folder.resolve(name + ".metadata"));
-                    RecordReader data = new RecordReader(folder.resolve(name + ".data"))) {
+            try (RecordReader counts = new RecordReader(folder.resolve(name + ".metadata"), loading);
+                    RecordReader data = new RecordReader(folder.resolve(name + ".data"), loading)) {
                 reading.read(counts, data);
                 data.finish();
                 counts.finish();
