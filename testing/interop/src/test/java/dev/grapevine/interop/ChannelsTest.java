@@ -35,7 +35,7 @@ class ChannelsTest {
             }
             assertThat(node.ask(PeerClient::channels)).containsExactly(FabricNetwork.CHANNEL, SECOND);
             submit(network, 20);
-            Await.until(SOON, "both channels on our node", () -> height(node, SECOND) == 3 && node.height() == 3);
+            Await.until(SOON, "both channels on our node", () -> height(node, SECOND) == 3 && envelopes(node) == 20);
 
             leave(node);
             assertThat(node.ask(PeerClient::channels)).containsExactly(FabricNetwork.CHANNEL);
@@ -49,7 +49,7 @@ class ChannelsTest {
                             "the Go peer has noticed",
                             () -> !members(network).contains(node.address())));
             submit(network, 20);
-            Await.until(SOON, "the other channel goes on", () -> node.height() == 5);
+            Await.until(SOON, "the other channel goes on", () -> envelopes(node) == 40);
             Await.until(SOON, "and the Go peers go on", () -> height(network.peer0(), SECOND) == 5);
 
             join(network, node, genesis);
@@ -86,6 +86,13 @@ class ChannelsTest {
 
     private static long height(LabPeer peer, String channel) {
         return peer.ask(client -> client.info(channel).getHeight());
+    }
+
+    /** Counts the first channel's envelopes. Its height varies, because BFT orderers also cut blocks by a running timer. */
+    private static long envelopes(LabPeer peer) {
+        return LongStream.range(1, peer.height())
+                .map(number -> peer.block(number).getData().getDataCount())
+                .sum();
     }
 
     private static List<BlockHeader> headers(LabPeer peer) {
