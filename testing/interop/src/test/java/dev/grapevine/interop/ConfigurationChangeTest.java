@@ -18,6 +18,7 @@ import dev.grapevine.interop.lab.LabPeer;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,7 +66,10 @@ class ConfigurationChangeTest {
         network.submit(12, 500);
 
         FabricNetwork.awaitHeight(SOON, before + 4, List.of(network.peer0(), node));
-        assertThat(node.block(before).getData().getDataCount()).isEqualTo(3);
+        // BFT orderers also cut blocks by a running timer, so the first block may be smaller.
+        LongStream sizes = LongStream.range(before, before + 4)
+                .map(number -> node.block(number).getData().getDataCount());
+        assertThat(sizes.max()).hasValue(3);
         ChainComparison.assertSameChain(network.peer0(), node, before + 4);
     }
 
