@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import dev.grapevine.devnet.DevNetwork;
-import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.Organisation;
 import dev.grapevine.devnet.report.TransactionText;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.ledger.access.KeyValue;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
@@ -30,12 +30,14 @@ import java.util.stream.Collectors;
  * @param query the request's parameters
  */
 record LedgerViews(DevNetwork network, Map<String, String> query) {
+    private static final String DEFINITIONS = DefinitionKeys.METADATA;
+    private static final int CHAINCODES = 1_000;
     private static final int BLOCKS = 25;
     private static final int KEYS = 50;
     private static final int VALUE_BYTES = 4 << 10;
 
     /** Lists the channels with their members, chaincodes and collections. */
-    ObjectNode channels() {
+    ObjectNode channels() throws IOException {
         ObjectNode all = Json.object();
         for (ChannelId channel : network.layout().channels()) {
             ObjectNode json = all.putObject(channel.name());
@@ -44,20 +46,27 @@ record LedgerViews(DevNetwork network, Map<String, String> query) {
             List<Organisation> members = network.layout().members(channel);
             members.forEach(member -> heights.put(
                     member.name(), network.ledger(channel.name(), member.name()).height()));
-            for (RunningContract contract : network.contracts()) {
-                if (contract.channels().contains(channel)) {
-                    ArrayNode collections = chaincodes.putArray(contract.spec().name());
-                    contract.definition()
-                            .approval()
-                            .getCollections()
-                            .getConfigList()
-                            .forEach(each -> collections.add(
-                                    each.getStaticCollectionConfig().getName()));
-                    members.forEach(member -> collections.add("_implicit_org_" + member.mspId()));
-                }
+            for (String name :
+                    definedIn(network.ledger(channel.name(), members.get(0).name()))) {
+                ArrayNode collections = chaincodes.putArray(name);
+                network.contracts().stream()
+                        .filter(contract -> contract.spec().name().equals(name))
+                        .flatMap(contract -> contract.definition().approval().getCollections().getConfigList().stream())
+                        .forEach(each ->
+                                collections.add(each.getStaticCollectionConfig().getName()));
+                members.forEach(member -> collections.add("_implicit_org_" + member.mspId()));
             }
         }
         return all;
+    }
+
+    private static List<String> definedIn(ChannelLedger ledger) throws IOException {
+        return Outcomes.await(
+                        ledger.range(DefinitionKeys.LIFECYCLE, DEFINITIONS, DEFINITIONS + "~", CHAINCODES),
+                        "the ledger")
+                .stream()
+                .map(entry -> entry.key().substring(DEFINITIONS.length()))
+                .toList();
     }
 
     /** Lists the newest blocks below the parameter {@code before}. */

@@ -14,7 +14,7 @@ function element(tag, ...children) {
 }
 
 function fill(id, rows) {
-  $(id).replaceChildren(...rows.map(cells => element('tr', ...cells.map(cell => element('td', cell)))));
+  $(id).replaceChildren(...rows.map(cells => element('tr', ...cells.map(cell => element('td', element('div', cell))))));
 }
 
 // Updates the choices of a list, and returns the selected one.
@@ -57,11 +57,16 @@ function describe(transaction, block) {
   return details;
 }
 
+// Zero bytes separate the parts of a composite key.
+function readable(key) {
+  return key.startsWith('\\u0000') ? key.replaceAll('\\u0000', ' · ').trim() : key;
+}
+
 function show(blocks, state) {
   fill('blocks', blocks.map(block => [block.number, element('div', ...block.transactions.map(each => describe(each, block)))]));
   fill('events', blocks.flatMap(block => block.transactions).filter(each => each.event)
     .map(({position, event}) => [position, event.chaincode, event.name, event.payload]));
-  fill('state', state.keys.map(({key, value, version}) => [key, value, version]));
+  fill('state', state.keys.map(({key, value, version}) => [readable(key), value, version]));
   const oldest = blocks.at(-1)?.number;
   pageButton('newest', paging.before, {before: ''});
   pageButton('older', oldest, {before: oldest});

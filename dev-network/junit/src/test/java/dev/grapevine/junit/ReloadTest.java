@@ -27,6 +27,8 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.client.Contract;
+import org.hyperledger.fabric.client.EndorseException;
+import org.hyperledger.fabric.client.GatewayException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,11 @@ class ReloadTest {
             write("src/main/version", "broken");
             assertThat(outputUntil("keeps running")).contains("exited with status 1", "this version cannot start");
             assertThat(contract.evaluateTransaction("version")).asString().isEqualTo("one");
+            assertThatThrownBy(() -> contract.submitTransaction("crash")).isInstanceOf(EndorseException.class);
+            assertThat(contract.evaluateTransaction("version"))
+                    .as("the build that restarts")
+                    .asString()
+                    .isEqualTo("one");
 
             write("src/main/version", "two");
             outputUntil("running ./mvnw");
@@ -89,7 +96,7 @@ class ReloadTest {
 
             assertThatThrownBy(() -> contract.evaluateTransaction("first", SORTED))
                     .as("a sorted query without its index")
-                    .isNotNull();
+                    .isInstanceOf(GatewayException.class);
             write("META-INF/statedb/couchdb/indexes/size.json", "{\"index\": {\"fields\": [\"size\"]}}");
             outputUntil("reloaded");
             write("collections_config.json", "[{\"name\": \"secrets\", \"policy\": \"OR('Org1MSP.member')\"}]");

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Builds with {@code go build}, which skips unchanged work and replaces a running binary safely. */
+/** Builds with {@code go build}, which skips unchanged work by itself. */
 final class GoToolchain implements Toolchain {
     private static final Pattern SOURCE = Pattern.compile(".*(?<!_test)\\.(go|mod|sum|work|json)");
 

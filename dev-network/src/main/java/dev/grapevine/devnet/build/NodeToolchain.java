@@ -3,8 +3,10 @@ package dev.grapevine.devnet.build;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.json.GoJson;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -15,6 +17,21 @@ final class NodeToolchain implements Toolchain {
     private static final String SHIM = "node_modules/.bin/fabric-chaincode-node";
     private static final Pattern USUAL_START = Pattern.compile("|(set -x && )?fabric-chaincode-node start");
     private static final Pattern SOURCE = Pattern.compile("(?!package-lock|npm-shrinkwrap).*\\.([cm]?[jt]s|json)");
+
+    /** A {@code tsconfig.json} may have comments, so it is not parsed as JSON. */
+    private static final Pattern OUT_DIR =
+            Pattern.compile("(?m)^(?!\\s*//).*\"outDir\"\\s*:\\s*\"(?:\\./)?([^\"]*?)/?\"");
+
+    private final Set<String> generated = new HashSet<>(Set.of("dist", "coverage"));
+
+    NodeToolchain(Path sources) throws IOException {
+        Path typescript = sources.resolve("tsconfig.json");
+        if (Files.exists(typescript)) {
+            OUT_DIR.matcher(Files.readString(typescript, StandardCharsets.ISO_8859_1))
+                    .results()
+                    .forEach(found -> generated.add(found.group(1)));
+        }
+    }
 
     static boolean recognises(Path sources) {
         return Files.exists(sources.resolve(MANIFEST));
@@ -54,6 +71,6 @@ final class NodeToolchain implements Toolchain {
 
     @Override
     public boolean isGenerated(String directory) {
-        return Set.of("dist", "coverage").contains(directory);
+        return generated.contains(directory);
     }
 }

@@ -50,7 +50,6 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
 
     /** Copies the jar, and returns the command that runs the copy. The next build would overwrite the original under a running JVM. */
     List<String> commandFor(Path copy) throws IOException {
-        // This unlinks the previous copy, which its JVM keeps open.
         Files.copy(path, copy, StandardCopyOption.REPLACE_EXISTING);
         StringJoiner classPath = new StringJoiner(File.pathSeparator).add(copy.toString());
         String libraries = Objects.requireNonNullElse(manifest.getValue(Attributes.Name.CLASS_PATH), "");

@@ -48,9 +48,22 @@ public final class SourceFiles {
     /** Returns a source that has been added, changed or removed since the previous call, relative to the root. */
     public Optional<Path> poll() throws IOException {
         Map<Path, Version> before = known;
+        known = scan();
+        return difference(before, known);
+    }
+
+    /** Returns whether the next {@link #poll} would find a change. */
+    public boolean hasChanged() throws IOException {
+        return difference(known, scan()).isPresent();
+    }
+
+    private Map<Path, Version> scan() throws IOException {
         Map<Path, Version> now = new HashMap<>();
         list().forEach((file, attributes) -> version(file, attributes).ifPresent(version -> now.put(file, version)));
-        known = now;
+        return now;
+    }
+
+    private Optional<Path> difference(Map<Path, Version> before, Map<Path, Version> now) {
         return Stream.concat(before.keySet().stream(), now.keySet().stream())
                 .filter(file -> !content(before, file).equals(content(now, file)))
                 .min(Comparator.naturalOrder())

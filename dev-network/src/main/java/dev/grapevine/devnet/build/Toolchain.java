@@ -31,7 +31,7 @@ public interface Toolchain {
         } else if (JavaToolchain.recognises(sources)) {
             return new JavaToolchain();
         } else if (NodeToolchain.recognises(sources)) {
-            return new NodeToolchain();
+            return new NodeToolchain(sources);
         }
         throw new IOException(sources + " holds no contract: it has no go.mod, package.json, pom.xml or build.gradle");
     }

@@ -16,22 +16,26 @@ import java.util.function.Consumer;
  * The directories of one contract's builds.
  *
  * @param output a directory of the network, which outlasts a restart
- * @param progress receives each command before it runs
+ * @param progress receives the lines for the developer
  */
 public record Workspace(Path sources, Path output, Consumer<String> progress) {
     private static final Duration GRACE = Duration.ofSeconds(2);
+    private static final Duration LONG_BUILD = Duration.ofSeconds(30);
     private static final int SHOWN_BYTES = 16 << 10;
 
     /** Runs a build tool in the directory of the sources. An interrupt stops the tool. */
     void run(String... command) throws IOException {
         String text = String.join(" ", command);
-        progress.accept(text);
+        progress.accept("running " + text);
         // A daemon that the tool leaves behind would keep a pipe open.
         Path log = output.resolve("build.log");
         ProcessFamily family = new ProcessFamily("GRAPEVINE_BUILD_PROCESS");
         Process tool = start(
                 family, new ProcessBuilder(command).directory(sources.toFile()).redirectOutput(log.toFile()));
         try {
+            if (!Outcomes.holdsWithin(LONG_BUILD, () -> !tool.isAlive())) {
+                progress.accept("the build is still running, and its output is in " + log);
+            }
             if (Outcomes.awaitUnlimited(tool.onExit()).exitValue() != 0) {
                 throw new IOException("the build failed: '" + text + "' exited with status " + tool.exitValue() + "\n"
                         + excerpt(log));
@@ -44,7 +48,7 @@ public record Workspace(Path sources, Path output, Consumer<String> progress) {
     }
 
     /** Starts a process that has no input and one stream of output. */
-    public static Process start(ProcessFamily family, ProcessBuilder command) throws IOException {
+    private static Process start(ProcessFamily family, ProcessBuilder command) throws IOException {
         try {
             Process process = family.start(command.redirectErrorStream(true));
             process.getOutputStream().close();

@@ -19,6 +19,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,14 +53,14 @@ final class ContractProcess {
         registration = host.server().expect(id);
         output = line -> host.output().accept(spec.name() + " " + organisation + " | " + line);
 
-        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command))
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(Lifeline.around(command)))
                 .directory(spec.directory().toFile());
         builder.command().add(addressOption(registration));
         builder.environment().keySet().removeIf(MISLEADING.asMatchPredicate());
         builder.environment().putAll(variables(id, organisation));
         builder.environment().putIfAbsent("CORE_CHAINCODE_LOGGING_LEVEL", "WARNING");
         try {
-            Process process = Workspace.start(family, builder);
+            Process process = family.start(builder.redirectErrorStream(true));
             host.threads().execute(() -> follow(process));
         } catch (IOException e) {
             registration.end("the contract cannot be started");
@@ -106,9 +108,24 @@ final class ContractProcess {
 
     private void exited(int status) {
         String reason = "the contract exited with status " + status;
-        registration.withdraw((reason + " before it connected\n" + String.join("\n", startOutput.lines())).strip());
+        failStart(reason + " before it connected");
         if (status != INTERRUPTED) {
             print(reason);
+        }
+    }
+
+    /** Fails {@link #ready} with the contract's output, unless the contract has connected. */
+    void failStart(String reason) {
+        registration.withdraw(
+                Stream.concat(Stream.of(reason), startOutput.lines().stream()).collect(Collectors.joining("\n")));
+    }
+
+    /** A Node.js contract in an endless loop would never answer again. The peer asks for a new process when the stream ends. */
+    void disconnectIfStalled() {
+        if (ready().handle((stream, failure) -> stream != null && stream.isOpen() && stream.isStalled())
+                .getNow(false)) {
+            print("the contract is restarted, because its last transaction has timed out");
+            registration.end("the last transaction has timed out");
         }
     }
 

@@ -15,6 +15,9 @@ final class ContractProcesses {
     /** A transaction in an endless loop must not keep its fix from loading. */
     private static final Duration DRAIN = Duration.ofSeconds(5);
 
+    private static final Duration START_ROUND = Duration.ofSeconds(10);
+    private static final int START_ROUNDS = 12;
+
     private final ContractHost host;
     private final ContractSpec spec;
     private final List<String> command;
@@ -27,14 +30,32 @@ final class ContractProcesses {
         this.command = command;
     }
 
-    /** Starts the processes side by side, and waits until all have connected. */
-    void start(List<Organisation> organisations) throws IOException {
-        for (CompletableFuture<ChaincodeStream> ready :
-                organisations.stream().map(this::stream).toList()) {
-            Outcomes.await(
-                    ready,
-                    "the contract to dial its --peer.address; a contract that only listens needs 'grapevine chaincode deploy'");
+    /**
+     * Starts the processes side by side, and waits until all have connected.
+     *
+     * @param superseded ends a slow start early, so that code that hangs while it loads can be corrected
+     */
+    void start(List<Organisation> organisations, Outcomes.Condition superseded) throws IOException {
+        CompletableFuture<Void> all =
+                CompletableFuture.allOf(organisations.stream().map(this::stream).toArray(CompletableFuture<?>[]::new));
+        for (int round = 1; !Outcomes.holdsWithin(START_ROUND, all::isDone); round++) {
+            if (superseded.holds()) {
+                throw new IOException("the sources have changed again before the contract connected");
+            } else if (round == START_ROUNDS) {
+                processes
+                        .values()
+                        .forEach(process -> process.failStart("the contract has not dialled its --peer.address within "
+                                + START_ROUND.toSeconds() * START_ROUNDS
+                                + " s; a contract that only listens needs 'grapevine chaincode deploy'"));
+            } else if (round == 1) {
+                host.output().accept(spec.name() + ": waiting for the contract to connect");
+            }
         }
+        Outcomes.awaitUnlimited(all);
+    }
+
+    void disconnectStalled() {
+        processes.values().forEach(ContractProcess::disconnectIfStalled);
     }
 
     /** Returns the stream to an organisation's process, and starts that process if it does not run. */

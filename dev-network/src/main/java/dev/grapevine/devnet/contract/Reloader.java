@@ -27,7 +27,7 @@ record Reloader(RunningContract contract, SourceFiles sources, Contracts.Deploye
             try {
                 contract.say(awaitChange() + " has changed");
                 long start = System.nanoTime();
-                contract.reload(deployer);
+                contract.reload(deployer, sources::hasChanged);
                 contract.say(String.format(Locale.ROOT, "reloaded in %.1f s", (System.nanoTime() - start) / 1e9));
             } catch (InterruptedIOException stopped) {
                 return;

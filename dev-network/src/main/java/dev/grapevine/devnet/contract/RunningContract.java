@@ -7,6 +7,7 @@ import dev.grapevine.devnet.build.Workspace;
 import dev.grapevine.devnet.layout.Organisation;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ public final class RunningContract {
     private final ReloadGate gate = new ReloadGate();
     private volatile CompletableFuture<ContractProcesses> processes = new CompletableFuture<>();
     private volatile ContractSpec.Definition definition;
+    private int loaded;
 
     /** Checks the contract's settings and files, and starts nothing. */
     RunningContract(ContractHost host, ContractSpec spec) throws IOException {
@@ -63,33 +65,38 @@ public final class RunningContract {
 
     /** Builds the contract for the first time, and waits until its processes have connected. */
     void start() throws IOException {
-        ContractProcesses first = build(false);
-        processes.complete(first);
-        first.start(launchedFor);
+        try {
+            ContractProcesses first = build(false);
+            processes.complete(first);
+            first.start(launchedFor, () -> false);
+            loaded++;
+        } catch (IOException e) {
+            throw new IOException(spec.name() + ": " + Printable.reason(e), e);
+        }
     }
 
     /** Replaces the contract with a new build, and holds its proposals meanwhile. After any failure the old contract still runs. */
-    void reload(Contracts.Deployer deployer) throws IOException {
+    void reload(Contracts.Deployer deployer, Outcomes.Condition superseded) throws IOException {
         Runnable release = gate.hold();
         try {
-            ContractSpec.Definition changed = spec.read(this::say);
-            replace(build(true), changed, deployer);
+            replace(deployer, superseded);
+            debugged.ifPresent(process -> say("restart the process in your debugger, which still has the old code"));
         } finally {
             release.run();
         }
     }
 
-    private void replace(ContractProcesses next, ContractSpec.Definition changed, Contracts.Deployer deployer)
-            throws IOException {
+    private void replace(Contracts.Deployer deployer, Outcomes.Condition superseded) throws IOException {
+        ContractSpec.Definition changed = spec.read(this::say);
         ContractProcesses old = Outcomes.awaitUnlimited(processes);
+        ContractProcesses next = build(true);
         ContractProcesses unneeded = next;
         try {
-            next.start(launchedFor);
+            next.start(launchedFor, superseded);
             old.drain();
-            if (!changed.equals(definition)) {
-                deployer.deploy(changed, channels());
-                definition = changed;
-            }
+            deployer.deploy(changed, channels());
+            definition = changed;
+            loaded++;
             processes = CompletableFuture.completedFuture(next);
             unneeded = old;
         } finally {
@@ -98,14 +105,16 @@ public final class RunningContract {
     }
 
     private ContractProcesses build(boolean changed) throws IOException {
-        Path output = Files.createDirectories(host.data().build(spec.name()));
-        Workspace workspace = new Workspace(spec.directory(), output, command -> say("running " + command));
+        // Two directories take turns, so that a crashed process never restarts from a build that was refused.
+        Path output = Files.createDirectories(host.data().build(spec.name()).resolve(Integer.toString(loaded % 2)));
+        Workspace workspace = new Workspace(spec.directory(), output, this::say);
         return new ContractProcesses(
                 host, spec, toolchain.isPresent() ? toolchain.get().build(workspace, changed) : spec.command());
     }
 
     /** Completes when no reload holds the proposal. */
     public CompletableFuture<Void> admit(String transactionId) {
+        CompletableFuture<Void> unused = processes.thenAccept(ContractProcesses::disconnectStalled);
         return gate.admit(transactionId);
     }
 

@@ -72,6 +72,18 @@ class SourceFilesTest {
     }
 
     @Test
+    void theOutputOfTypeScriptDoesNotCount() throws IOException {
+        write("tsconfig.json", "{\n  // \"outDir\": \"src\",\n  \"outDir\": \"./lib/\"\n}");
+        SourceFiles sources = watch("package.json");
+
+        write("lib/index.js", "text");
+        assertThat(sources.hasChanged()).isFalse();
+        write("src/index.ts", "text");
+        assertThat(sources.hasChanged()).isTrue();
+        assertThat(sources.poll()).contains(Path.of("src/index.ts"));
+    }
+
+    @Test
     void aFileThatIsRewrittenWithTheSameContentDoesNotCount() throws IOException {
         Path generated = write("lib/index.js", "text");
         SourceFiles sources = watch("package.json");

@@ -56,7 +56,7 @@ class ToolchainTest {
 
         Files.setLastModifiedTime(jar, FileTime.fromMillis(1));
         build();
-        assertThat(commands).containsExactly("./mvnw --batch-mode --quiet -Dmaven.test.skip package");
+        assertThat(commands).containsExactly("running ./mvnw --batch-mode --quiet -Dmaven.test.skip package");
     }
 
     @Test
