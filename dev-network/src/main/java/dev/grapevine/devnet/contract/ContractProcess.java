@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,6 +29,7 @@ import org.slf4j.LoggerFactory;
 final class ContractProcess {
     private static final Logger log = LoggerFactory.getLogger(ContractProcess.class);
     private static final Duration GRACE = Duration.ofSeconds(1);
+    private static final long REAP_SECONDS = 10;
 
     /** Ctrl-C reaches the contracts too, and that is no crash. */
     private static final int INTERRUPTED = 130;
@@ -38,6 +40,7 @@ final class ContractProcess {
 
     private final ProcessFamily family = new ProcessFamily("GRAPEVINE_CONTRACT_PROCESS");
     private final Registration registration;
+    private final Process process;
     private final Consumer<String> output;
 
     /** All organisations print the same when they cannot start, so this output is shown only once, with the failure. */
@@ -60,8 +63,8 @@ final class ContractProcess {
         builder.environment().putAll(variables(id, organisation));
         builder.environment().putIfAbsent("CORE_CHAINCODE_LOGGING_LEVEL", "WARNING");
         try {
-            Process process = family.start(builder.redirectErrorStream(true));
-            host.threads().execute(() -> follow(process));
+            process = family.start(builder.redirectErrorStream(true));
+            host.threads().execute(this::follow);
         } catch (IOException e) {
             registration.end("the contract cannot be started");
             throw e;
@@ -83,7 +86,7 @@ final class ContractProcess {
                 "false");
     }
 
-    private void follow(Process process) {
+    private void follow() {
         try (InputStream in = process.getInputStream();
                 ProgramOutput lines = new ProgramOutput(line -> print(Workspace.withoutColours(line)))) {
             in.transferTo(lines);
@@ -156,5 +159,9 @@ final class ContractProcess {
         if (!family.terminate(GRACE)) {
             family.living().forEach(ProcessHandle::destroyForcibly);
         }
+        // The family counts a process as ended before it has been reaped.
+        process.onExit()
+                .completeOnTimeout(process, REAP_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 }
