@@ -60,7 +60,7 @@ class ValidationFlagsTest {
                     Await.until(
                             Duration.ofMinutes(3),
                             "the Go peer has its chain from our node",
-                            () -> network.peer1().height() == HEIGHT));
+                            () -> network.peer1().height() == node.height()));
 
             assertThat(metadata(network.peer1(), BlockMetadataIndex.TRANSACTIONS_FILTER))
                     .as("its own verdicts, which are those of the other Go peer")
