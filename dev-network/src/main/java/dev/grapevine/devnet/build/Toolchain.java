@@ -22,7 +22,11 @@ public interface Toolchain {
     /** Returns whether a directory holds only outputs or dependencies. The path is relative, with forward slashes. */
     boolean isGenerated(String directory);
 
-    /** @throws IOException if the directory holds no contract of a known language */
+    /**
+     * Selects the toolchain by the files in a directory.
+     *
+     * @throws IOException if the directory holds no contract of a known language
+     */
     static Toolchain of(Path sources) throws IOException {
         if (!Files.isDirectory(sources)) {
             throw new IOException("there is no directory " + sources);

@@ -26,7 +26,11 @@ public record Layout(
 
     private static final int MAX_PORT = 65_535;
 
-    /** @param port the orderer's port, from which the others follow; 0 takes free ports */
+    /**
+     * Assigns the ports and directories.
+     *
+     * @param port the orderer's port, from which the others follow; 0 takes free ports
+     */
     public static Layout of(Topology topology, Path root, int port) throws IOException {
         int highest = MAX_PORT - PEER_DISTANCE * topology.organisations().size();
         Preconditions.checkArgument(

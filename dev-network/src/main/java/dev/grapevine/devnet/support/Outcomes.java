@@ -27,7 +27,11 @@ public final class Outcomes {
         boolean holds() throws IOException;
     }
 
-    /** @param subject completes the sentence "timed out waiting for" */
+    /**
+     * Waits for a result, with a timeout.
+     *
+     * @param subject completes the sentence "timed out waiting for"
+     */
     public static <T> T await(CompletableFuture<T> result, String subject) throws IOException {
         try {
             return awaitUnlimited(result.copy().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
@@ -81,7 +85,11 @@ public final class Outcomes {
         return new IOException("timed out after " + TIMEOUT.toSeconds() + " s waiting for " + subject);
     }
 
-    /** @param otherwise begins the message of the failure */
+    /**
+     * Returns the value of an accepted result.
+     *
+     * @param otherwise begins the message of the failure
+     */
     public static <T> T accepted(Verdict<T> verdict, String otherwise) throws IOException {
         if (!verdict.isAccepted()) {
             throw new IOException(otherwise + ": " + verdict.rejection().detail());

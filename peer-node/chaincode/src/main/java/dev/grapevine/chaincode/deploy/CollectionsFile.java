@@ -31,7 +31,11 @@ public record CollectionsFile(Path file, Consumer<String> warnings) {
             "endorsementPolicy");
     private static final List<String> POLICY_KEYS = List.of("signaturePolicy", "channelConfigPolicy");
 
-    /** @throws IllegalArgumentException if the file cannot be read or has a mistake */
+    /**
+     * Reads the collections.
+     *
+     * @throws IllegalArgumentException if the file cannot be read or has a mistake
+     */
     public CollectionConfigPackage read() {
         CollectionConfigPackage.Builder collections = CollectionConfigPackage.newBuilder();
         try {
