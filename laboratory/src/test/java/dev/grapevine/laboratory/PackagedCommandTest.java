@@ -93,6 +93,7 @@ class PackagedCommandTest {
                         "dev.grapevine.replication",
                         "dev.grapevine.services",
                         "dev.grapevine.orderer",
+                        "dev.grapevine.devnet",
                         "dev.grapevine.peer");
         assertThat(modules).flatExtracting(ModuleDescriptor::packages).doesNotHaveDuplicates();
     }
