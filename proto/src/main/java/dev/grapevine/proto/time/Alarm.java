@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * that throws comes again after a pause, which grows while it goes on throwing; so no exception can be the last turn. On the loop.
  */
 public final class Alarm {
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff AFTER_EXCEPTION = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(64));
 
     private final Scheduler scheduler;
     private Scheduler.@Nullable Timer timer;
@@ -58,8 +57,7 @@ public final class Alarm {
             failures = 0;
         } finally {
             if (!completed && timer == null && !cancelled) {
-                set(FIRST_PAUSE.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS)), turn);
-                failures++;
+                set(AFTER_EXCEPTION.after(++failures), turn);
             }
         }
     }

@@ -47,7 +47,7 @@ public final class DeliverClient {
     private final BlockSink sink;
     private final Runnable onUnreachable;
     private final DeliverMetrics metrics;
-    private final OrdererBackoff backoff;
+    private final FailureStreak backoff;
     private final OrdererChoice choice = new OrdererChoice();
     private final HeaderStreams witnesses;
     private final CensorshipMonitor censorship;
@@ -89,7 +89,7 @@ public final class DeliverClient {
         this.sink = sink;
         this.onUnreachable = onUnreachable;
         this.metrics = new DeliverMetrics(channel, context.meters());
-        this.backoff = new OrdererBackoff(config);
+        this.backoff = new FailureStreak(config);
         this.censorship = new CensorshipMonitor(context.scheduler(), config, metrics, this::onLate);
         this.witnesses = new HeaderStreams(context, choice, this::readHeaders);
         this.next = new Alarm(context.scheduler());

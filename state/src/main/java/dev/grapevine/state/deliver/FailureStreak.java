@@ -1,29 +1,27 @@
 package dev.grapevine.state.deliver;
 
+import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/**
- * How long to wait after the n-th failure in a row: a random part of {@code minimum * 1.2^(n-1)}, capped. The full jitter keeps
- * the peers of a network from coming back to an ordering node all at once; Fabric has none.
- */
-final class OrdererBackoff {
+/** Counts the deliver client's consecutive failures and the time that it has waited for them. The backoff is Fabric's, with full jitter added. */
+final class FailureStreak {
     private static final double GROWTH = 1.2;
 
     private final DeliverConfig config;
+    private final Backoff backoff;
     private int failures;
     private Duration waited = Duration.ZERO;
 
-    OrdererBackoff(DeliverConfig config) {
+    FailureStreak(DeliverConfig config) {
         this.config = config;
+        this.backoff = new Backoff(config.minimalReconnectInterval(), config.reconnectBackoffThreshold(), GROWTH, 1);
     }
 
     /** Counts a failure and says how long to wait before the next attempt. */
     Duration afterFailure(RandomGenerator random) {
         failures++;
-        double cap = config.reconnectBackoffThreshold().toNanos();
-        double longest = Math.min(cap, config.minimalReconnectInterval().toNanos() * Math.pow(GROWTH, failures - 1.0));
-        Duration wait = Duration.ofNanos((long) (longest * random.nextDouble()));
+        Duration wait = backoff.after(failures, random);
         waited = waited.plus(wait);
         return wait;
     }
