@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HappyEyeballs extends LoadBalancer {
     private static final long ATTEMPT_DELAY_MILLIS = 250;
+    private static final long RESOLVE_AGAIN_MILLIS = 1000;
 
     private final Helper helper;
     private List<EquivalentAddressGroup> addresses = List.of();
@@ -41,6 +43,10 @@ final class HappyEyeballs extends LoadBalancer {
 
     @Override
     public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
+        if (isConnecting()) {
+            addAddresses(resolved.getAddresses());
+            return Status.OK;
+        }
         boolean first = addresses.isEmpty();
         boolean changed = !Set.copyOf(addresses).equals(Set.copyOf(resolved.getAddresses()));
         addresses = resolved.getAddresses();
@@ -51,9 +57,35 @@ final class HappyEyeballs extends LoadBalancer {
         return Status.OK;
     }
 
+    private boolean isConnecting() {
+        return connected == null && failed.size() < attempts.size();
+    }
+
+    /** Running attempts continue, because a name server may return other addresses each time. */
+    private void addAddresses(List<EquivalentAddressGroup> found) {
+        boolean allTried = attempts.size() == addresses.size();
+        addresses = Stream.concat(addresses.stream(), found.stream()).distinct().toList();
+        if (allTried && attempts.size() < addresses.size()) {
+            tryNext();
+        }
+    }
+
+    /** A host that stays silent may have moved, which must be noticed before the dial times out. */
+    private void resolveAgain() {
+        if (isConnecting()) {
+            schedule(this::resolveAgain, RESOLVE_AGAIN_MILLIS);
+            helper.refreshNameResolution();
+        }
+    }
+
+    private void schedule(Runnable step, long millis) {
+        next = helper.getSynchronizationContext()
+                .schedule(step, millis, TimeUnit.MILLISECONDS, helper.getScheduledExecutorService());
+    }
+
     @Override
     public void handleNameResolutionError(Status error) {
-        if (connected == null) {
+        if (connected == null && !isConnecting()) {
             closeAllBut(null);
             addresses = List.of();
             tell(ConnectivityState.TRANSIENT_FAILURE, PickResult.withError(error));
@@ -77,12 +109,9 @@ final class HappyEyeballs extends LoadBalancer {
         attempt.start(state -> changed(attempt, state));
         attempt.requestConnection();
         if (attempts.size() < addresses.size()) {
-            next = helper.getSynchronizationContext()
-                    .schedule(
-                            this::tryNext,
-                            ATTEMPT_DELAY_MILLIS,
-                            TimeUnit.MILLISECONDS,
-                            helper.getScheduledExecutorService());
+            schedule(this::tryNext, ATTEMPT_DELAY_MILLIS);
+        } else {
+            schedule(this::resolveAgain, RESOLVE_AGAIN_MILLIS);
         }
     }
 

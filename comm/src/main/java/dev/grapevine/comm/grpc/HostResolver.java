@@ -16,6 +16,8 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * and fails with an exception when the connection is made.
  */
 final class HostResolver extends NameResolver {
+    private static final long FRESH_LOOKUP_MILLIS = 500;
+
     interface Lookup {
         InetAddress[] find(String host) throws UnknownHostException;
     }
@@ -55,13 +59,39 @@ final class HostResolver extends NameResolver {
     public void refresh() {
         if (!resolving) {
             resolving = true;
-            args.getOffloadExecutor().execute(() -> {
-                ResolutionResult result = ResolutionResult.newBuilder()
-                        .setAddressesOrError(resolve())
-                        .build();
-                args.getSynchronizationContext().execute(() -> tell(result));
-            });
+            CompletableFuture<Void> unused = lookUp(endpoint.host())
+                    .thenAcceptBoth(currentAddresses(), (cached, current) -> {
+                        ResolutionResult result = ResolutionResult.newBuilder()
+                                .setAddressesOrError(merge(cached, current))
+                                .build();
+                        args.getSynchronizationContext().execute(() -> tell(result));
+                    });
         }
+    }
+
+    private CompletableFuture<StatusOr<List<EquivalentAddressGroup>>> lookUp(String spelling) {
+        return CompletableFuture.supplyAsync(() -> resolve(spelling), args.getOffloadExecutor());
+    }
+
+    /** Looks past the JVM's cache. A name server that is down delays a dial only briefly, because the cached addresses may still work. */
+    private CompletableFuture<List<EquivalentAddressGroup>> currentAddresses() {
+        List<EquivalentAddressGroup> none = List.of();
+        return FreshSpelling.of(endpoint.host(), System.nanoTime())
+                .map(spelling -> lookUp(spelling)
+                        .thenApply(found -> found.hasValue() ? found.getValue() : none)
+                        .completeOnTimeout(none, FRESH_LOOKUP_MILLIS, TimeUnit.MILLISECONDS))
+                .orElseGet(() -> CompletableFuture.completedFuture(none));
+    }
+
+    /** The addresses of the configured spelling come first, since some C libraries match only that spelling in the hosts file. */
+    private static StatusOr<List<EquivalentAddressGroup>> merge(
+            StatusOr<List<EquivalentAddressGroup>> cached, List<EquivalentAddressGroup> current) {
+        if (!cached.hasValue()) {
+            return current.isEmpty() ? cached : StatusOr.fromValue(current);
+        }
+        return StatusOr.fromValue(Stream.concat(cached.getValue().stream(), current.stream())
+                .distinct()
+                .toList());
     }
 
     private void tell(ResolutionResult result) {
@@ -71,13 +101,13 @@ final class HostResolver extends NameResolver {
         }
     }
 
-    private StatusOr<List<EquivalentAddressGroup>> resolve() {
+    private StatusOr<List<EquivalentAddressGroup>> resolve(String spelling) {
         try {
             ProxiedSocketAddress proxied = args.getProxyDetector()
                     .proxyFor(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()));
             return StatusOr.fromValue(
                     proxied == null
-                            ? Stream.of(lookup.find(endpoint.host()))
+                            ? Stream.of(lookup.find(spelling))
                                     .flatMap(HostResolver::dialled)
                                     .map(address -> new InetSocketAddress(address, endpoint.port()))
                                     .map(EquivalentAddressGroup::new)

@@ -11,7 +11,6 @@ import io.grpc.ConnectivityState;
 import io.grpc.DecompressorRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -119,22 +118,25 @@ final class PeerChannels {
         return Verdict.accepted(open);
     }
 
+    /** Hands out the connection to an endpoint no longer. It ends with its last user. */
+    void forget(String endpoint) {
+        PeerChannel open = byEndpoint.remove(endpoint);
+        if (open != null && open.users == 0) {
+            open.end();
+        }
+    }
+
     private ManagedChannel connect(Endpoint endpoint) {
         TransportConfig transport = config.transport();
-        return ClientChannels.to(endpoint, tls)
-                .eventLoopGroup(threads.group())
-                .channelType(threads.client())
+        return new ConnectionPolicy(
+                        config.dialTimeout(), transport.clientKeepAlive(), transport.clientKeepAliveTimeout())
+                .channelTo(endpoint, tls, threads)
                 .directExecutor()
-                .disableRetry()
                 .disableServiceConfigLookUp()
                 .proxyDetector(address -> null)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
-                        config.dialTimeout().toMillis())
                 .maxInboundMessageSize(transport.maxMessageBytes())
                 .flowControlWindow(GrpcTransport.WINDOW)
-                .keepAliveTime(transport.clientKeepAlive().toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(transport.clientKeepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveWithoutCalls(true)
                 .build();
     }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,5 +102,39 @@ class HappyEyeballsTest extends TransportFixture {
         Verdict<Boolean> nobody = probe(left, new RemotePeer(HOST + ":" + free, null));
 
         assertThat(nobody.rejection().reason()).isEqualTo("refused");
+    }
+
+    private void assertReached(HostResolver.Lookup lookup) throws IOException {
+        RealNode right = named("right");
+        NameResolverProvider moving = new HostResolver.Provider(lookup, 2);
+        NameResolverRegistry.getDefaultRegistry().register(moving);
+        try (ServerSocket old = silent("127.0.0.2", right.port())) {
+            assertThat(probe(node("left"), new RemotePeer(HOST + ":" + right.port(), null))
+                            .isAccepted())
+                    .isTrue();
+        } finally {
+            NameResolverRegistry.getDefaultRegistry().deregister(moving);
+        }
+    }
+
+    @Test
+    void aMovedPeerIsReachedThoughItsOldAddressIsCached() throws Exception {
+        assertReached(host -> InetAddress.getAllByName(host.equals(HOST) ? "127.0.0.2" : "127.0.0.1"));
+    }
+
+    @Test
+    void aPeerIsReachedThoughTheAbsenceOfItsNameIsCached() throws Exception {
+        assertReached(host -> {
+            if (host.equals(HOST)) {
+                throw new UnknownHostException(host);
+            }
+            return InetAddress.getAllByName("127.0.0.1");
+        });
+    }
+
+    @Test
+    void aPeerThatMovesDuringADialIsReachedByThatDial() throws Exception {
+        AtomicInteger lookups = new AtomicInteger();
+        assertReached(host -> InetAddress.getAllByName(lookups.incrementAndGet() <= 2 ? "127.0.0.2" : "127.0.0.1"));
     }
 }

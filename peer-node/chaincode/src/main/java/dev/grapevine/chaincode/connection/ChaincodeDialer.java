@@ -6,16 +6,15 @@ import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.launch.Instance;
 import dev.grapevine.chaincode.launch.LaunchException;
 import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsTrust;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 
 /** Connects to chaincode services. */
@@ -34,20 +33,17 @@ public record ChaincodeDialer(NettyThreads network, StreamSettings streams) {
     }
 
     private ManagedChannel channel(ServiceAddress address) {
-        NettyChannelBuilder builder = ClientChannels.to(
+        ConnectionPolicy policy = new ConnectionPolicy(
+                address.dialTimeout(),
+                streams.pings().interval(),
+                streams.pings().timeout());
+        NettyChannelBuilder builder = policy.channelTo(
                         address.address(),
-                        address.tls().map(ChaincodeDialer::context).orElse(null))
-                .eventLoopGroup(network.group())
-                .channelType(network.client())
+                        address.tls().map(ChaincodeDialer::context).orElse(null),
+                        network)
                 // A message is only handed to the lane of its transaction, which needs no thread in between.
                 .directExecutor()
-                .withOption(
-                        ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                        Math.toIntExact(address.dialTimeout().toMillis()))
-                .maxInboundMessageSize(ChaincodeMessages.MAX_BYTES)
-                .keepAliveTime(streams.pings().interval().toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(streams.pings().timeout().toMillis(), TimeUnit.MILLISECONDS)
-                .disableRetry();
+                .maxInboundMessageSize(ChaincodeMessages.MAX_BYTES);
         address.tls()
                 .map(ServiceAddress.Tls::domain)
                 .filter(domain -> !domain.isEmpty())

@@ -41,6 +41,6 @@ public interface Build {
 
     /** The longest backoff between two launches that no proposal has asked for. */
     default Duration longestBackoff() {
-        return Backoff.LONGEST;
+        return CrashLoop.LONGEST;
     }
 }

@@ -54,7 +54,7 @@ final class PackageRunner {
         CompletableFuture<Instance> instance;
 
         Duration longestBackoff() {
-            return built == null ? Backoff.LONGEST : built.longestBackoff();
+            return built == null ? CrashLoop.LONGEST : built.longestBackoff();
         }
     }
 
@@ -64,7 +64,7 @@ final class PackageRunner {
     private final PackageBuild build;
 
     private @Nullable Launch launch;
-    private Backoff backoff = new Backoff();
+    private CrashLoop backoff = new CrashLoop();
     private Scheduler.@Nullable Timer retry;
     private CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
     private boolean used;
@@ -151,7 +151,7 @@ final class PackageRunner {
     void stop(String reason) {
         used = false;
         failure = "";
-        backoff = new Backoff();
+        backoff = new CrashLoop();
         cancelRetry();
         if (launch != null) {
             end(launch, new LaunchException("", reason), Instance::stop);

@@ -1,6 +1,6 @@
 package dev.grapevine.peer.orderer;
 
-import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MemoryBudget;
@@ -15,7 +15,6 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Envelope;
 
 /** Opens Deliver streams over gRPC. Each has a connection of its own, as a stream lives for hours and ends with its connection. On the loop only. */
@@ -90,16 +89,12 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
         Endpoint address = Endpoint.parse(endpoint.address())
                 .accepted()
                 .orElseThrow(() -> new IllegalArgumentException("not host:port"));
-        return ClientChannels.to(address, tls.enabled() ? tls.contextFor(endpoint) : null)
-                .eventLoopGroup(network.group())
-                .channelType(network.client())
+        return new ConnectionPolicy(config.connTimeout(), config.keepaliveInterval(), config.keepaliveTimeout())
+                .channelTo(address, tls.enabled() ? tls.contextFor(endpoint) : null, network)
                 .directExecutor()
                 .maxInboundMessageSize((int)
                         Math.min(MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit()))
                 .flowControlWindow(window())
-                .keepAliveTime(config.keepaliveInterval().toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(config.keepaliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
-                .disableRetry()
                 .build();
     }
 }

@@ -1,30 +1,19 @@
 package dev.grapevine.peer.orderer;
 
-import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.FrameMarshaller;
+import dev.grapevine.comm.grpc.HealthCheck;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Asks an ordering node that is silent whether it is there. A process that was stopped, or a host behind a broken route, keeps
- * its connection for minutes; one that lives answers any call at once, and be it that it does not know the method. Pings of HTTP/2
- * cannot do this: a Fabric orderer ends a connection that sends one more often than every minute.
+ * Sends a {@link HealthCheck} to an orderer whose stream is silent. A stopped process, or a host behind a broken route, would otherwise keep
+ * its connection until the next keepalive ping.
  */
 final class SignsOfLife extends ClientStreamTracer.Factory {
-    private static final MethodDescriptor<ByteString, ByteString> HEALTH =
-            MethodDescriptor.<ByteString, ByteString>newBuilder(FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
-                    .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName("grpc.health.v1.Health/Check")
-                    .build();
 
     private final ManagedChannel channel;
     private final Scheduler loop;
@@ -73,21 +62,11 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
                 onSilence.run();
             }
         });
-        ClientCall<ByteString, ByteString> question = channel.newCall(
-                HEALTH, CallOptions.DEFAULT.withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS));
-        question.start(
-                new ClientCall.Listener<>() {
-                    @Override
-                    public void onClose(Status status, Metadata trailers) {
-                        if (status.getCode() != Status.Code.DEADLINE_EXCEEDED) {
-                            heardAt = loop.nanoTime();
-                        }
-                    }
-                },
-                new Metadata());
-        question.request(1);
-        question.sendMessage(ByteString.EMPTY);
-        question.halfClose();
+        HealthCheck.send(channel, patience, status -> {
+            if (status.getCode() != Status.Code.DEADLINE_EXCEEDED) {
+                heardAt = loop.nanoTime();
+            }
+        });
     }
 
     /** The bytes of the watched stream are signs of life as they arrive: a large block may take long. */

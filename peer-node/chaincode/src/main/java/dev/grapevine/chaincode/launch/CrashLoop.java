@@ -1,9 +1,10 @@
 package dev.grapevine.chaincode.launch;
 
+import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 
-/** The time before a failed chaincode is launched again: none after a first crash, then a second, doubling with every failure. */
-final class Backoff {
+/** Counts a chaincode's failures. It is launched again at once after a first crash, and after a backoff from then on. */
+final class CrashLoop {
     static final Duration LONGEST = Duration.ofMinutes(1);
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -11,7 +12,7 @@ final class Backoff {
     /** A chaincode that has run for this long is no longer in a crash loop. */
     private static final Duration STABLE = Duration.ofMinutes(1);
 
-    private Duration last = Duration.ZERO;
+    private int failures;
     private boolean crashed;
     private int starts;
 
@@ -32,15 +33,13 @@ final class Backoff {
         }
         if (!crashed) {
             crashed = true;
-            last = Duration.ZERO;
-            return last;
+            failures = 0;
+            return Duration.ZERO;
         }
         return afterFailure(longest);
     }
 
     Duration afterFailure(Duration longest) {
-        Duration doubled = last.isZero() ? SHORTEST : last.multipliedBy(2);
-        last = doubled.compareTo(longest) < 0 ? doubled : longest;
-        return last;
+        return Backoff.doubling(SHORTEST, longest).after(++failures);
     }
 }

@@ -1,0 +1,35 @@
+package dev.grapevine.comm.grpc;
+
+import dev.grapevine.proto.Endpoint;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a node dials and keeps its connections to peers, orderers and chaincode services. Every connection resolves its host anew when it is
+ * dialled, has a dial timeout, and is closed when a keepalive ping gets no response. gRPC repeats no call: the owner of a failed connection opens
+ * a new one, after a {@link dev.grapevine.proto.time.Backoff} unless a client is waiting.
+ *
+ * @param pingInterval the idle time before a keepalive ping. By default, Go servers disconnect a client that pings more than once a minute, so
+ *     code that must know sooner uses {@link HealthCheck}
+ */
+public record ConnectionPolicy(Duration dialTimeout, Duration pingInterval, Duration pingTimeout) {
+    /**
+     * Begins a channel, to which the caller adds its executor and its message limits.
+     *
+     * @param tls null for none
+     */
+    public NettyChannelBuilder channelTo(Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads) {
+        return ClientChannels.to(endpoint, tls)
+                .eventLoopGroup(threads.group())
+                .channelType(threads.client())
+                .withOption(
+                        ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(Integer.MAX_VALUE, dialTimeout.toMillis()))
+                .keepAliveTime(pingInterval.toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(pingTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                .disableRetry();
+    }
+}

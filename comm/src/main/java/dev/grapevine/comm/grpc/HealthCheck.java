@@ -1,0 +1,50 @@
+package dev.grapevine.comm.grpc;
+
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Context;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Tells a dead connection from a quiet one. A running gRPC server responds to this call at once, if only to say that it does not know the
+ * method. Unlike HTTP/2 pings, calls are not limited by Go servers.
+ */
+public final class HealthCheck {
+    private static final MethodDescriptor<ByteString, ByteString> METHOD =
+            MethodDescriptor.<ByteString, ByteString>newBuilder(FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
+                    .setType(MethodDescriptor.MethodType.UNARY)
+                    .setFullMethodName("grpc.health.v1.Health/Check")
+                    .build();
+    private static final int MAX_RESPONSE_BYTES = 1024;
+
+    private HealthCheck() {}
+
+    /** Sends the call, outside any client's context. {@code ended} gets its status on a network thread. */
+    public static void send(Channel channel, Duration timeout, Consumer<Status> ended) {
+        CallOptions options = CallOptions.DEFAULT
+                .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                .withExecutor(Runnable::run)
+                .withMaxInboundMessageSize(MAX_RESPONSE_BYTES);
+        Context.ROOT.run(() -> {
+            ClientCall<ByteString, ByteString> call = channel.newCall(METHOD, options);
+            call.start(
+                    new ClientCall.Listener<>() {
+                        @Override
+                        public void onClose(Status status, Metadata trailers) {
+                            ended.accept(status);
+                        }
+                    },
+                    new Metadata());
+            call.request(1);
+            call.sendMessage(ByteString.EMPTY);
+            call.halfClose();
+        });
+    }
+}
