@@ -41,6 +41,11 @@ final class ClaimedAddresses {
         return peer.pkiId() == null || peer.endpoint().equals(found.get(peer.pkiId()));
     }
 
+    /** Returns the peer with the address at which it was last found. */
+    Optional<RemotePeer> lastFound(PkiId pkiId) {
+        return Optional.ofNullable(found.get(pkiId)).map(endpoint -> new RemotePeer(endpoint, pkiId));
+    }
+
     /** Whether a peer may be dialled now. Counts as an attempt. */
     boolean mayTry(RemotePeer peer) {
         PkiId pkiId = peer.pkiId();

@@ -57,6 +57,32 @@ public interface Comm {
         probe(peer, done);
     }
 
+    /**
+     * Pings a peer at the address where it has last proven its identity. Such pings use up no attempts at an address that is only claimed.
+     *
+     * @param afresh whether to open a new connection, because the old one may be dead
+     */
+    default void redial(PkiId peer, boolean afresh, Consumer<Boolean> answered) {}
+
+    /** Whether a peer has proven its identity to a dial of this node. Otherwise {@link #redial} does nothing. */
+    default boolean wasDialled(PkiId peer) {
+        return false;
+    }
+
+    /** Begins a running dial again, because it was started while the peer could not be reached. */
+    default void restartDial(PkiId peer) {}
+
+    /** Ends the backoff of dials to a peer that is known to be back. */
+    default void resetBackoff(PkiId peer) {}
+
+    /** Whether bulk data has arrived from a peer in the last two seconds, even if no message is complete yet. */
+    default boolean isReceiving(PkiId peer) {
+        return false;
+    }
+
+    /** Sets the listener that is called a few times a second while bulk data keeps arriving from a peer. */
+    default void onReceiving(Consumer<PkiId> listener) {}
+
     /** Dials, shakes hands as a probe and hangs up; gives the identity found there (the deep probe). */
     void handshake(RemotePeer peer, Consumer<Verdict<ConnectionInfo>> done);
 

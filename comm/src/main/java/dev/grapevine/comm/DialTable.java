@@ -4,6 +4,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Iterator;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * a storm of dials.
  */
 final class DialTable {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-    private static final int MAX_DOUBLINGS = 4;
+    private static final Backoff BACKOFF =
+            Backoff.doubling(Duration.ofMillis(750), Duration.ofSeconds(12)).withJitter(1.0 / 3);
     private static final int MAX_QUICK_ENDS = 3;
     private static final Duration SHORTEST_RETRY = Duration.ofMillis(100);
     private static final Duration LONGEST_RETRY = Duration.ofMillis(500);
@@ -144,8 +145,8 @@ final class DialTable {
     }
 
     private void pause(Dial dial) {
-        long pause = FIRST_PAUSE.toNanos() << Math.min(dial.countFailure() - 1, MAX_DOUBLINGS);
-        dial.fail(scheduler.nanoTime() + pause + scheduler.random().nextLong(pause / 2));
+        dial.fail(scheduler.nanoTime()
+                + BACKOFF.after(dial.countFailure(), scheduler.random()).toNanos());
     }
 
     /**
@@ -200,6 +201,15 @@ final class DialTable {
         dials.values().stream()
                 .filter(dial -> dial.peer().endpoint().equals(endpoint))
                 .forEach(Dial::forgive);
+    }
+
+    void resetBackoff(PkiId pkiId) {
+        Optional.ofNullable(dials.get(pkiId.hex())).ifPresent(Dial::forgive);
+    }
+
+    /** Replaces a running attempt with a new one, which keeps the waiting messages. */
+    void restart(PkiId pkiId) {
+        Optional.ofNullable(dials.get(pkiId.hex())).filter(Dial::isRunning).ifPresent(this::attempt);
     }
 
     void stop(String reason) {

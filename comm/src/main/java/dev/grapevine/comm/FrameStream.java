@@ -3,12 +3,18 @@ package dev.grapevine.comm;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
+import java.time.Duration;
 
 /**
  * One bidirectional stream of frames, each a serialised gossip.Envelope. Used and calling back on the node's loop only.
  * After its end all calls do nothing.
  */
 public interface FrameStream {
+    Duration PROGRESS_INTERVAL = Duration.ofMillis(200);
+
+    /** The bytes that count as bulk data if they arrive within one {@link #PROGRESS_INTERVAL}. */
+    int PROGRESS_BYTES = 8 << 10;
+
     /** Receives the events of a stream. */
     interface Listener {
         /** One frame, of those that were {@linkplain FrameStream#request requested}. */
@@ -16,6 +22,9 @@ public interface FrameStream {
 
         /** The stream can take frames again after it could not. May come without need. */
         void onReady();
+
+        /** Bulk data is arriving, whether or not a frame is complete. It is reported at most once in {@link #PROGRESS_INTERVAL}. */
+        default void onProgress() {}
 
         /** The stream is over, not by us. Comes once, and nothing after it. */
         void onEnd(StreamEnd end);

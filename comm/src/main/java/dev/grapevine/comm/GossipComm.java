@@ -41,6 +41,7 @@ public final class GossipComm implements Comm {
     private final DialTable dials;
     private final ClaimedAddresses addresses;
     private final LinkTable links;
+    private final PeerProbes probes;
     private final HalfOpenStreams halfOpen;
     private final Acknowledgements acknowledgements;
     private final Link.Owner linkOwner = new LinkEvents();
@@ -50,6 +51,7 @@ public final class GossipComm implements Comm {
     private Consumer<PkiId> broken = peer -> {};
     private Consumer<PkiId> parted = peer -> {};
     private Consumer<PkiId> identitySwitch = peer -> {};
+    private Consumer<PkiId> receiving = peer -> {};
     private boolean stopped;
 
     /**
@@ -89,7 +91,8 @@ public final class GossipComm implements Comm {
         this.addresses = new ClaimedAddresses(identities, scheduler);
         this.dials = new DialTable(config, dialer, addresses, scheduler, sendBudget, counters, new DialEvents());
         this.links = new LinkTable(new LinkTieBreak(this.self, config.extensions(), config.simultaneous()), scheduler);
-        DialBack dialBack = new DialBack(self.mspId(), scheduler, this::find);
+        this.probes = new PeerProbes(dialer, addresses, dials, links, scheduler);
+        DialBack dialBack = new DialBack(self.mspId(), scheduler, probes::find);
         this.halfOpen = new HalfOpenStreams(
                 terms,
                 rejections,
@@ -159,64 +162,52 @@ public final class GossipComm implements Comm {
 
     @Override
     public void probe(RemotePeer peer, Consumer<Verdict<Boolean>> done) {
-        probe(peer, false, done);
+        probes.probe(peer, false, done);
     }
 
     @Override
     public void ping(RemotePeer peer, Consumer<Verdict<Boolean>> done) {
-        probe(peer, Optional.ofNullable(peer.pkiId()).filter(links::isBroken).isPresent(), done);
+        probes.probe(
+                peer, Optional.ofNullable(peer.pkiId()).filter(links::isBroken).isPresent(), done);
     }
 
-    private void probe(RemotePeer peer, boolean pingOnly, Consumer<Verdict<Boolean>> done) {
-        if (!addresses.mayTry(peer)) {
-            scheduler.execute(() -> done.accept(notFound(peer)));
-        } else if (pingOnly || addresses.isCertain(peer)) {
-            dialer.ping(peer, answered -> {
-                if (answered.isAccepted()) {
-                    dials.reachable(peer.endpoint());
-                    Optional.ofNullable(peer.pkiId()).ifPresent(links::answered);
-                }
-                done.accept(answered);
-            });
-        } else {
-            identify(
-                    peer,
-                    somebody -> done.accept(somebody.then(found -> dialer.expect(peer.pkiId(), found))
-                            .map(found -> true)));
-        }
+    @Override
+    public void redial(PkiId peer, boolean afresh, Consumer<Boolean> answered) {
+        Optional<RemotePeer> found = addresses.lastFound(peer);
+        found.filter(at -> afresh).map(RemotePeer::endpoint).ifPresent(transport::forgetConnection);
+        found.ifPresent(at -> probe(at, verdict -> answered.accept(verdict.isAccepted())));
+    }
+
+    @Override
+    public boolean wasDialled(PkiId peer) {
+        return addresses.lastFound(peer).isPresent();
+    }
+
+    @Override
+    public void restartDial(PkiId peer) {
+        dials.restart(peer);
+    }
+
+    @Override
+    public void resetBackoff(PkiId peer) {
+        dials.resetBackoff(peer);
     }
 
     @Override
     public void handshake(RemotePeer peer, Consumer<Verdict<ConnectionInfo>> done) {
-        identify(peer, somebody -> done.accept(somebody.then(found -> Dialer.exactly(peer, found))));
+        probes.handshake(peer, done);
     }
 
-    private static <T> Verdict<T> notFound(RemotePeer peer) {
-        return Verdict.rejected(
-                "unproven-address",
-                peer + " repeatedly failed to authenticate at this address, so it is not dialled for a minute");
+    @Override
+    public boolean isReceiving(PkiId peer) {
+        return links.get(peer)
+                .filter(link -> link.isReceiving(scheduler.nanoTime()))
+                .isPresent();
     }
 
-    /** Finds out whether a peer is where it says, if that may be tried now. */
-    private void find(RemotePeer peer, Consumer<Verdict<ConnectionInfo>> done) {
-        if (addresses.mayTry(peer)) {
-            handshake(peer, done);
-        } else {
-            scheduler.execute(() -> done.accept(notFound(peer)));
-        }
-    }
-
-    /** Learns the identity of the peer at an address, without expecting a certain one. */
-    private void identify(RemotePeer peer, Consumer<Verdict<ConnectionInfo>> done) {
-        dialer.connect(peer, true, proven -> {
-            proven.accepted().ifPresent(found -> {
-                found.stream().close();
-                addresses.found(found.connection().pkiId(), peer.endpoint());
-                links.answered(found.connection().pkiId());
-                dials.reachable(peer.endpoint());
-            });
-            done.accept(proven.map(AuthenticatedStream::connection));
-        });
+    @Override
+    public void onReceiving(Consumer<PkiId> listener) {
+        receiving = listener;
     }
 
     @Override
@@ -341,6 +332,13 @@ public final class GossipComm implements Comm {
     }
 
     private final class LinkEvents implements Link.Owner {
+        @Override
+        public void progressed(Link link) {
+            if (link.noteProgress(scheduler.nanoTime())) {
+                receiving.accept(link.pkiId());
+            }
+        }
+
         @Override
         public void received(Link link, SignedGossipMessage message, int charge) {
             new AcceptedMessage(link, message, charge, GossipComm.this::answer).deliver(this::handle);

@@ -64,6 +64,13 @@ final class GuardedStream implements FrameStream, FrameStream.Listener {
     }
 
     @Override
+    public void onProgress() {
+        if (fault == null && listener != null) {
+            listener.onProgress();
+        }
+    }
+
+    @Override
     public void onEnd(StreamEnd end) {
         if (fault == null) {
             tell(end);

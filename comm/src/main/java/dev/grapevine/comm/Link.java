@@ -5,11 +5,18 @@ import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.compression.CompressedFrame;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A stream whose peer has proven its identity. */
 final class Link implements FrameStream.Listener {
+    /** A transfer counts as running for this long after its last progress. */
+    private static final Duration TRANSFER_GAP = Duration.ofSeconds(2);
+
     interface Owner {
+        /** Bulk data has arrived from the peer. */
+        void progressed(Link link);
+
         /** The peer sent a message, for which the intake counts {@code charge} bytes until it is done. */
         void received(Link link, SignedGossipMessage message, int charge);
 
@@ -38,6 +45,7 @@ final class Link implements FrameStream.Listener {
     private final Owner owner;
     private final Runnable resume = this::write;
     private State state = State.CURRENT;
+    private long receivingUntil;
 
     /**
      * @param dial what led to it; null if the peer dialled us
@@ -55,6 +63,7 @@ final class Link implements FrameStream.Listener {
         this.peer = peer;
         this.dial = dial;
         this.since = since;
+        this.receivingUntil = since;
         this.queue = queue;
         this.intake = intake;
         this.compression = compression;
@@ -163,6 +172,22 @@ final class Link implements FrameStream.Listener {
     @Override
     public void onReady() {
         write();
+    }
+
+    @Override
+    public void onProgress() {
+        owner.progressed(this);
+    }
+
+    /** Notes that bulk data has arrived, and returns whether it continues a running transfer. */
+    boolean noteProgress(long now) {
+        boolean running = isReceiving(now);
+        receivingUntil = now + TRANSFER_GAP.toNanos();
+        return running;
+    }
+
+    boolean isReceiving(long now) {
+        return now - receivingUntil < 0;
     }
 
     @Override

@@ -37,4 +37,7 @@ public interface Transport {
 
     /** The SHA-256 of the DER of our server TLS certificate; empty without TLS. */
     ByteString tlsCertificateHash();
+
+    /** Makes the next ping or dial of an endpoint open a new connection. Open streams keep theirs. */
+    default void forgetConnection(String endpoint) {}
 }

@@ -7,6 +7,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,13 +26,12 @@ final class ConnectAttempt {
     private static final Duration PROBE = Duration.ofMinutes(1);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final int MAX_DOUBLINGS = 20;
 
     private final Logger log = LoggerFactory.getLogger(ConnectAttempt.class);
     private final String endpoint;
     private final @Nullable MspId required;
     private final int maxAttempts;
-    private final long longestPause;
+    private final Backoff backoff;
     private final NodePorts ports;
     private final OwnAlive own;
     private final MembershipRequests requests;
@@ -57,7 +57,7 @@ final class ConnectAttempt {
         this.endpoint = endpoint;
         this.required = required;
         this.maxAttempts = config.maxConnectionAttempts();
-        this.longestPause = config.reconnectInterval().toNanos();
+        this.backoff = Backoff.doubling(FIRST_PAUSE, config.reconnectInterval()).withJitter(0.5);
         this.ports = ports;
         this.alarm = new Alarm(ports.scheduler());
         this.own = own;
@@ -141,11 +141,8 @@ final class ConnectAttempt {
         }
     }
 
-    /** After one second, doubled each time up to the reconnect interval, and shortened by up to a half at random. */
     private void again(Runnable next) {
-        long doubled = FIRST_PAUSE.toNanos() << Math.min(Math.max(0, attempts - 1), MAX_DOUBLINGS);
-        long pause = Math.min(doubled, longestPause);
-        alarm.set(Duration.ofNanos(pause / 2 + ports.scheduler().random().nextLong(pause / 2 + 1)), next);
+        alarm.set(backoff.after(Math.max(1, attempts), ports.scheduler().random()), next);
     }
 
     /** A membership response has come, from whomever; done if it answers our request. */

@@ -47,6 +47,7 @@ public final class Discovery implements Membership {
     private final ResponseReader reader;
     private final Connector connector;
     private final Reconnector reconnector;
+    private final QuickRedial redial;
     private final SnapshotKeeper snapshots;
     private final AliveVerifier verifier;
     private final PeriodicTasks periodic;
@@ -91,6 +92,8 @@ public final class Discovery implements Membership {
         this.answerer = new MembershipResponder(
                 config.probes(), ports, limit, own, table, intake, verifier, spread, digests, swim);
         this.reconnector = new Reconnector(config, ports, table, requests, swim);
+        this.redial = new QuickRedial(ports, table, requests, swim);
+        listeners.add(redial);
         this.reader = new ResponseReader(ports, table, intake, verifier, reconnector, spread, digests);
         this.connector = new Connector(config, ports, own, requests);
         this.snapshots = new SnapshotKeeper(store, ports, table, own);
@@ -107,6 +110,7 @@ public final class Discovery implements Membership {
         own.start();
         ports.comm().onRefused(failures::refused);
         ports.comm().onBroken(this::linkBroke);
+        ports.comm().onReceiving(swim::receiving);
         ports.comm().onParted(failures::parted);
         ports.comm().onPresumedDead(failures::unreachable);
         ports.comm().onIdentitySwitch(this::purge);
@@ -138,6 +142,7 @@ public final class Discovery implements Membership {
             own.stop();
             periodic.stop();
             connector.stop();
+            redial.stop();
             snapshots.stop();
         }
     }
@@ -343,6 +348,7 @@ public final class Discovery implements Membership {
         @Override
         public void suspected(PkiId peer) {
             requests.askIfReplaced(List.of(peer));
+            redial.search(peer);
         }
 
         @Override

@@ -126,6 +126,10 @@ final class FailureWatch {
 
     private void bury(PkiId pkiId, String why) {
         log.info("Peer is offline: peer={} reason={}", pkiId, why);
+        if (isProbed(pkiId)) {
+            table.find(pkiId)
+                    .ifPresent(peer -> peer.fellSilent(ports.scheduler().nanoTime()));
+        }
         remove(pkiId, why);
     }
 

@@ -97,6 +97,11 @@ final class KnownPeer {
         presence = next;
     }
 
+    /** Begins the silence of a probed peer, whose last alive message may be days older than its last sign of life. */
+    void fellSilent(long now) {
+        news = now;
+    }
+
     /** Nanoseconds since the last news. */
     long silence(long now) {
         return now - news;

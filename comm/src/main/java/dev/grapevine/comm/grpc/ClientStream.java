@@ -86,6 +86,7 @@ final class ClientStream extends GrpcStream {
     @Override
     void trust() {
         allowance.lift();
+        account.observe(progress());
     }
 
     @Override

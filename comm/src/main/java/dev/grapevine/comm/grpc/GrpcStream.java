@@ -80,6 +80,17 @@ abstract class GrpcStream implements FrameStream {
         }
     }
 
+    /** Returns an observer of arriving bytes that reports their progress to the listener. */
+    final ArrivalProgress progress() {
+        return new ArrivalProgress(scheduler::nanoTime, () -> scheduler.execute(this::deliverProgress));
+    }
+
+    private void deliverProgress() {
+        if (!over && listener != null) {
+            listener.onProgress();
+        }
+    }
+
     final void deliverReady() {
         if (!over && listener != null) {
             listener.onReady();

@@ -153,6 +153,11 @@ public final class GrpcTransport implements Transport {
         reach(endpoint, timeout.plus(pingTimeout), reached -> done.accept(reached.then(this::open)));
     }
 
+    @Override
+    public void forgetConnection(String endpoint) {
+        channels.forget(endpoint);
+    }
+
     private void reach(String endpoint, Duration timeout, Consumer<Verdict<PeerChannels.PeerChannel>> done) {
         Verdict<PeerChannels.PeerChannel> acquired =
                 closed ? Verdict.rejected("stopped", "the transport is closed") : channels.acquire(endpoint);

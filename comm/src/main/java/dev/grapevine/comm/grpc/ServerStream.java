@@ -75,6 +75,7 @@ final class ServerStream extends GrpcStream {
 
     @Override
     void trust() {
+        request.arriving().observe(progress());
         request.trust();
     }
 

@@ -13,6 +13,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.junit.jupiter.api.Tag;
@@ -172,6 +173,27 @@ class GrpcTransportTest extends TransportFixture {
         ReceivedMessage last = right.next();
         while (last.message().message().getNonce() != 99) {
             last = right.next();
+        }
+    }
+
+    @Test
+    void bothEndsOfAStreamNoticeBulkData() throws Exception {
+        RealNode left = node("left");
+        RealNode right = node("right");
+        GossipMessage.Builder block = GossipMessage.newBuilder();
+        block.getDataMsgBuilder().getPayloadBuilder().setData(ByteString.copyFrom(new byte[100_000]));
+        left.send(Messages.control(1), right);
+        right.next();
+        assertThat(right.call(() -> right.comm.isReceiving(left.identity.pkiId())))
+                .isFalse();
+
+        for (RealNode to : List.of(left, right)) {
+            RealNode from = to == left ? right : left;
+            boolean receiving = to.await(done -> {
+                to.comm.onMessage(message -> done.accept(to.comm.isReceiving(from.identity.pkiId())));
+                from.send(SignedGossipMessage.unsigned(block.build()), to);
+            });
+            assertThat(receiving).isTrue();
         }
     }
 }

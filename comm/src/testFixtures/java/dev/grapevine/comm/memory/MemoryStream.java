@@ -27,6 +27,8 @@ final class MemoryStream implements FrameStream {
     private @Nullable StreamEnd lastWord;
     private long lastDue;
     private long lastReceived = Long.MIN_VALUE;
+    private long sendingReported = Long.MIN_VALUE;
+    private long receivingReported = Long.MIN_VALUE;
     private long inFlight;
     private int untold;
     private int asked;
@@ -105,6 +107,9 @@ final class MemoryStream implements FrameStream {
             lastDue = Math.max(lastDue, due);
             due = lastDue;
         }
+        if (otherEnd != null) {
+            sendingReported = otherEnd.reportProgress(bytes, now, sendingReported, due);
+        }
         remote.scheduler().schedule(Duration.ofNanos(due - now), task);
         return true;
     }
@@ -115,11 +120,27 @@ final class MemoryStream implements FrameStream {
         long wait =
                 owner.model().receiving(remote.place(), owner.place(), bytes).toNanos();
         lastReceived = Math.max(lastReceived, now + wait);
+        receivingReported = reportProgress(bytes, now, receivingReported, lastReceived);
         if (lastReceived == now) {
             task.run();
         } else {
             owner.scheduler().schedule(Duration.ofNanos(lastReceived - now), task);
         }
+    }
+
+    /** Schedules progress reports for the time in which a large frame travels to this end, and returns the time of the last report. */
+    private long reportProgress(int bytes, long now, long reported, long arrival) {
+        long step = PROGRESS_INTERVAL.toNanos();
+        long last = Math.max(now, reported);
+        while (bytes >= PROGRESS_BYTES && last + step < arrival) {
+            last += step;
+            owner.scheduler().schedule(Duration.ofNanos(last - now), () -> {
+                if (!ended && listener != null) {
+                    listener.onProgress();
+                }
+            });
+        }
+        return last;
     }
 
     private void arrive(Frame frame) {

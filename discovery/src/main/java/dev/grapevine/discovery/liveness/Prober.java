@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Probes the peers of the ring in {@linkplain ProbeTurns turn}, at most one each interval: straight, after the probe time-out
@@ -22,6 +23,9 @@ import java.util.function.Consumer;
  * first handshake may be slow; that it cannot be reached is for the links to find out.
  */
 final class Prober {
+    /** The number with which a peer answers whichever probe is on its way to it. */
+    static final long ANY_PROBE = 0;
+
     private static final int MAX_ROUNDS = 1_000;
 
     /** We are late if a timer is by more than this part of the probe time-out. */
@@ -117,7 +121,7 @@ final class Prober {
     /** Probes a peer now, unless that is under way. */
     void probe(PkiId target) {
         turns.probed(target, scheduler.nanoTime());
-        if (rounds.size() >= MAX_ROUNDS || isProbing(target)) {
+        if (rounds.size() >= MAX_ROUNDS || roundOf(target) != null) {
             return;
         }
         long number = scheduler.random().nextLong();
@@ -133,8 +137,11 @@ final class Prober {
         messenger.probe(target, number);
     }
 
-    private boolean isProbing(PkiId target) {
-        return rounds.values().stream().anyMatch(round -> round.target().equals(target));
+    private @Nullable ProbeRound roundOf(PkiId target) {
+        return rounds.values().stream()
+                .filter(round -> round.target().equals(target))
+                .findFirst()
+                .orElse(null);
     }
 
     private void askOthers(long number, ProbeRound round) {
@@ -157,9 +164,9 @@ final class Prober {
     /** Takes an answer to one of our probes; of no meaning if the round is over. */
     void answered(long number, PkiId sender, boolean alive) {
         turns.probed(sender, scheduler.nanoTime());
-        ProbeRound round = rounds.get(number);
+        ProbeRound round = number == ANY_PROBE ? roundOf(sender) : rounds.get(number);
         if (round != null && round.answered(sender, alive)) {
-            rounds.remove(number);
+            rounds.values().remove(round);
             round.alarm().cancel();
             answered.increment();
             adjust(-1);

@@ -9,9 +9,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
-import dev.grapevine.proto.extension.Accusation;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.extension.Farewell;
 import dev.grapevine.proto.extension.ProbeAnswer;
 import dev.grapevine.proto.extension.ProbeRequest;
 import dev.grapevine.proto.time.Alarm;
@@ -278,6 +276,24 @@ public final class Swim {
         return suspicions.isSuspected(peer);
     }
 
+    /**
+     * Takes bulk data from a peer as the response to any probe, since the real response waits behind that data. The peer's own probes wait
+     * there too, so they are answered in advance.
+     */
+    public void receiving(PkiId peer) {
+        if (running && ring.contains(peer)) {
+            spoke(peer);
+            prober.answered(Prober.ANY_PROBE, peer, true);
+            messenger.answer(peer, Prober.ANY_PROBE, true);
+        }
+    }
+
+    private void spoke(PkiId peer) {
+        prober.met(peer);
+        brokenLinks.end(peer);
+        heard(peer);
+    }
+
     /** Takes an extension message about liveness. */
     public void receive(Extension message, ReceivedMessage source) {
         PkiId sender = source.sender().pkiId();
@@ -288,9 +304,7 @@ public final class Swim {
             if (!message.hasProbeAnswer()) {
                 prober.heard(sender);
             }
-            prober.met(sender);
-            brokenLinks.end(sender);
-            heard(sender);
+            spoke(sender);
         } else {
             correct(sender);
         }
@@ -315,31 +329,6 @@ public final class Swim {
             }
             case RUMOURS -> intake.take(message.getRumours().getStatementsList(), source);
             default -> ports.reject(source, "unexpected-extension", message.getContentCase() + " is never sent alone");
-        }
-    }
-
-    /** Makes our own statements. */
-    private record Statements(PkiId self, LivenessPorts ports) {
-
-        Pending<Rumour> accusation(PkiId accused, Timestamp lastHeard, boolean dead) {
-            Accusation.Builder accusation = Accusation.newBuilder()
-                    .setAccused(accused.bytes())
-                    .setIncarnation(lastHeard.incarnation())
-                    .setSequence(lastHeard.sequence())
-                    .setAccuser(self.bytes())
-                    .setDead(dead);
-            Extension extension =
-                    Extension.newBuilder().setAccusation(accusation).build();
-            return ports.sign(extension).map(signed -> new Rumour(accused, self, signed));
-        }
-
-        Pending<Rumour> farewell(Timestamp last) {
-            Farewell.Builder farewell = Farewell.newBuilder()
-                    .setPeer(self.bytes())
-                    .setIncarnation(last.incarnation())
-                    .setSequence(last.sequence());
-            return ports.sign(Extension.newBuilder().setFarewell(farewell).build())
-                    .map(signed -> new Rumour(self, self, signed));
         }
     }
 }

@@ -8,6 +8,7 @@ import io.grpc.Status;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /**
  * The budget for large messages that are arriving from peers and orderers. gRPC collects each message outside the heap and cannot pause it halfway.
@@ -54,13 +55,20 @@ public final class ArrivingFrames {
         private final Runnable exceeded;
         private final AtomicLong bytes = new AtomicLong();
         private volatile boolean closed;
+        private volatile LongConsumer observer = more -> {};
 
         private Account(Runnable exceeded) {
             this.exceeded = exceeded;
         }
 
+        /** Sets the observer that is told of all bytes as they arrive, on the connection's thread. */
+        public void observe(LongConsumer newObserver) {
+            observer = newObserver;
+        }
+
         /** Counts bytes that have arrived, and ends the stream if there is no room for them. */
         public void received(long more) {
+            observer.accept(more);
             if (bytes.addAndGet(more) >= LargeArrays.LARGE && !admits(this)) {
                 close();
                 exceeded.run();
