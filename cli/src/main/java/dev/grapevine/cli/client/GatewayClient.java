@@ -139,13 +139,18 @@ public record GatewayClient(Connection connection, String channel) {
 
     /** Has a transaction ordered, and waits for the peer's verdict on it. */
     public CommitStatusResponse order(Endorsed transaction) {
+        submit(transaction);
+        return status(transaction.id());
+    }
+
+    /** Returns once the ordering service has accepted a transaction. */
+    public void submit(Endorsed transaction) {
         connection.call(() -> gateway()
                 .submit(SubmitRequest.newBuilder()
                         .setTransactionId(transaction.id())
                         .setChannelId(channel)
                         .setPreparedTransaction(transaction.envelope())
                         .build()));
-        return status(transaction.id());
     }
 
     /** Waits until the peer has committed a transaction, and gives its verdict. */

@@ -7,6 +7,7 @@ import dev.grapevine.cli.Laboratory;
 import dev.grapevine.cli.Output;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
+import dev.grapevine.laboratory.bench.availability.AvailabilityCommand;
 import dev.grapevine.laboratory.bench.processes.ProcessesCommand;
 import dev.grapevine.simulation.bench.BenchSettings;
 import dev.grapevine.simulation.bench.Benchmark;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Parameters;
             ChannelsCommand.class,
             HistoryCommand.class,
             ProcessesCommand.class,
+            AvailabilityCommand.class,
             DevBenchCommand.class
         },
         mixinStandardHelpOptions = true)

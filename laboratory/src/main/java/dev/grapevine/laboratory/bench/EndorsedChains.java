@@ -11,7 +11,6 @@ import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.NetworkMaterial;
-import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.orderer.DevelopmentOrderer;
@@ -30,7 +29,6 @@ import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 
 /**
@@ -59,30 +57,14 @@ final class EndorsedChains implements AutoCloseable {
 
     /** Installs the chaincode, and has it approved and committed in every channel. */
     void deploy() throws IOException {
-        ApproveChaincodeDefinitionForMyOrgArgs.Builder definition = definition();
+        ApproveChaincodeDefinitionForMyOrgArgs.Builder definition =
+                chaincode.definition(List.of(NetworkMaterial.mspId(1)), 0, 0).toBuilder();
         try (Connection admin = peer.connect("Admin")) {
             boolean unused = new LifecycleClient(admin, "").install(chaincode.packageId(), chaincode.file());
             commit(admin, "ApproveChaincodeDefinitionForMyOrg", definition.build());
             // The arguments of a commit are those of an approval, without the package.
             commit(admin, "CommitChaincodeDefinition", definition.clearSource().build());
         }
-    }
-
-    private ApproveChaincodeDefinitionForMyOrgArgs.Builder definition() {
-        var definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
-                .setName(LoadChaincode.NAME)
-                .setVersion("1.0")
-                .setSequence(1);
-        definition.getSourceBuilder().getLocalPackageBuilder().setPackageId(chaincode.packageId());
-        definition
-                .getCollectionsBuilder()
-                .addConfigBuilder()
-                .getStaticCollectionConfigBuilder()
-                .setName(LoadChaincode.COLLECTION)
-                .getMemberOrgsPolicyBuilder()
-                .setSignaturePolicy(SignaturePolicy.outOf(
-                        1, List.of(SignaturePolicy.role(NetworkMaterial.mspId(1).name(), MSPRoleType.MEMBER))));
-        return definition;
     }
 
     private void commit(Connection admin, String function, ApproveChaincodeDefinitionForMyOrgArgs definition)

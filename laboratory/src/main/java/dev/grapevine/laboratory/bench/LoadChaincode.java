@@ -6,18 +6,23 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.cli.chaincode.ServicePackage;
+import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.MspId;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
@@ -28,18 +33,28 @@ import org.hyperledger.fabric.protos.peer.PutState;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.QueryStateNext;
 import org.hyperledger.fabric.protos.peer.Response;
+import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 
 /**
  * A chaincode service whose every transaction reads a key that does not exist, and writes keys of its own. It speaks the protocol without a shim,
  * so that it takes little of the processors that the measured peer needs. The function {@link #CHANGE} writes one and the same key instead,
  * and {@link #HISTORY} reads that key's history.
  */
-final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements AutoCloseable {
-    static final String NAME = "assets";
+public final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements AutoCloseable {
+    public static final String NAME = "assets";
     static final String COLLECTION = "prices";
 
     static final String CHANGE = "change";
     static final String HISTORY = "history";
+
+    /** This function writes one new public key, and nothing private. */
+    public static final String PUBLIC = "public";
+    /** This function writes one new key of the collection, and nothing public. */
+    public static final String PRIVATE = "private";
+    /** This function writes one public value of {@link #LARGE_BYTES}. */
+    public static final String LARGE = "large";
+    /** A value of this size nearly fills a block of Fabric's preferred size. */
+    public static final int LARGE_BYTES = 1_900_000;
 
     private static final String CHANGED_KEY = "changed";
     private static final int OK = 200;
@@ -50,7 +65,7 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
      * @param keys public keys, with values of {@code valueBytes}
      * @param privateBytes of the one value in the collection; 0 for none
      */
-    record Writes(int keys, int valueBytes, int privateBytes) {}
+    public record Writes(int keys, int valueBytes, int privateBytes) {}
 
     private final Writes writes;
     private final ByteString file;
@@ -58,10 +73,16 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
     private final AtomicLong historyResults = new AtomicLong();
 
     LoadChaincode(Writes writes, int port) throws IOException {
+        this(writes, new Endpoint("localhost", port));
+    }
+
+    public LoadChaincode(Writes writes, Endpoint address) throws IOException {
         this.writes = writes;
-        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        this.file = ServicePackage.of(NAME, "{\"address\":\"localhost:" + port + "\",\"dial_timeout\":\"10s\"}");
-        this.server = NettyServerBuilder.forAddress(address)
+        this.file = ServicePackage.of(NAME, "{\"address\":\"" + address + "\",\"dial_timeout\":\"10s\"}");
+        this.server = NettyServerBuilder.forAddress(address.toListen())
+                // Fabric's Go shim permits pings at this interval.
+                .permitKeepAliveTime(1, TimeUnit.MINUTES)
+                .permitKeepAliveWithoutCalls(true)
                 .directExecutor()
                 .addService(this)
                 .build()
@@ -69,12 +90,35 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
     }
 
     /** The package that tells a peer where this service is. */
-    ByteString file() {
+    public ByteString file() {
         return file;
     }
 
-    String packageId() {
+    public String packageId() {
         return PackageId.of(NAME, file).text();
+    }
+
+    /** Returns the definition, with a collection of the given organisations. */
+    public ApproveChaincodeDefinitionForMyOrgArgs definition(List<MspId> members, int requiredPeers, int maximumPeers) {
+        var definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
+                .setName(NAME)
+                .setVersion("1.0")
+                .setSequence(1);
+        definition.getSourceBuilder().getLocalPackageBuilder().setPackageId(packageId());
+        definition
+                .getCollectionsBuilder()
+                .addConfigBuilder()
+                .getStaticCollectionConfigBuilder()
+                .setName(COLLECTION)
+                .setRequiredPeerCount(requiredPeers)
+                .setMaximumPeerCount(maximumPeers)
+                .getMemberOrgsPolicyBuilder()
+                .setSignaturePolicy(SignaturePolicy.outOf(
+                        1,
+                        members.stream()
+                                .map(member -> SignaturePolicy.role(member.name(), MSPRoleType.MEMBER))
+                                .toList()));
+        return definition.build();
     }
 
     @Override
@@ -93,10 +137,13 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
     }
 
     /** All that the chaincode says in a transaction, in order. */
-    private Queue<ChaincodeMessage> script(String function) {
+    private Queue<ChaincodeMessage> script(String txId, String function) {
         Queue<ChaincodeMessage> script = new ArrayDeque<>();
         switch (function) {
             case CHANGE -> script.add(put("", CHANGED_KEY, writes.valueBytes()));
+            case PUBLIC -> script.add(putAlike("", txId, writes.valueBytes()));
+            case PRIVATE -> script.add(putAlike(COLLECTION, txId, writes.privateBytes()));
+            case LARGE -> script.add(putAlike("", txId, LARGE_BYTES));
             case HISTORY ->
                 script.add(message(
                         ChaincodeMessage.Type.GET_HISTORY_FOR_KEY,
@@ -149,12 +196,23 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
     }
 
     private static ChaincodeMessage put(String collection, String key, int bytes) {
+        return put(collection, key, ValidChains.newValue(bytes));
+    }
+
+    /** The random value depends only on the key, so that several endorsers agree. */
+    private static ChaincodeMessage putAlike(String collection, String key, int bytes) {
+        byte[] value = new byte[bytes];
+        new SplittableRandom(key.hashCode()).nextBytes(value);
+        return put(collection, key, ByteString.copyFrom(value));
+    }
+
+    private static ChaincodeMessage put(String collection, String key, ByteString value) {
         return message(
                 ChaincodeMessage.Type.PUT_STATE,
                 PutState.newBuilder()
                         .setCollection(collection)
                         .setKey(key)
-                        .setValue(ValidChains.newValue(bytes))
+                        .setValue(value)
                         .build());
     }
 
@@ -172,9 +230,11 @@ final class LoadChaincode extends ChaincodeGrpc.ChaincodeImplBase implements Aut
             if (said.getType() == ChaincodeMessage.Type.TRANSACTION) {
                 running.put(
                         said.getTxid(),
-                        script(parse(said.getPayload(), ChaincodeInput.parser())
-                                .getArgs(0)
-                                .toStringUtf8()));
+                        script(
+                                said.getTxid(),
+                                parse(said.getPayload(), ChaincodeInput.parser())
+                                        .getArgs(0)
+                                        .toStringUtf8()));
             }
             Queue<ChaincodeMessage> script = running.remove(said.getTxid());
             if (script == null) {

@@ -71,13 +71,14 @@ public final class MeasuredPeer implements AutoCloseable {
         this.chain = chain;
         this.own = chain.material().peer(1, place.number());
         this.place = place;
-        Map<String, String> variables = new HashMap<>(variables(data));
+        Map<String, String> variables = new HashMap<>(variables(own, 1, place, data));
         variables.putAll(overrides);
         this.process = new NodeProcess("peer" + place.number(), command, variables, data.resolve("log"));
         process.start();
     }
 
-    private Map<String, String> variables(Path data) {
+    /** Returns the variables of a single peer whose keys are in the directory {@code own}. */
+    public static Map<String, String> variables(Path own, int organisation, Place place, Path data) {
         return """
             CORE_PEER_ID=measured
             CORE_PEER_LOCALMSPID=%1$s
@@ -100,7 +101,7 @@ public final class MeasuredPeer implements AutoCloseable {
             CORE_OPERATIONS_LISTENADDRESS=%8$s:%6$d
             CORE_METRICS_PROVIDER=prometheus
             """.formatted(
-                        NetworkMaterial.mspId(1),
+                        NetworkMaterial.mspId(organisation),
                         own,
                         place.port(),
                         place.chaincodePort(),

@@ -48,7 +48,12 @@ public final class MeasuredProgram {
         if (program != null) {
             return List.of(program, "node", "start");
         }
+        return NodeProcess.java(Grapevine.class, javaOptions, grapevineArguments(data));
+    }
+
+    /** Returns the arguments with which the {@code grapevine} command starts a peer that only variables configure. */
+    public static List<String> grapevineArguments(Path data) throws IOException {
         Path config = Files.writeString(data.resolve("core.yaml"), "peer: {}\n");
-        return NodeProcess.java(Grapevine.class, javaOptions, List.of("node", "start", "--config", config.toString()));
+        return List.of("node", "start", "--config", config.toString());
     }
 }

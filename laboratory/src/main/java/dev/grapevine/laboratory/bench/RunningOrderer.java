@@ -9,6 +9,7 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.orderer.DevelopmentOrderer;
 import dev.grapevine.orderer.OrdererServer;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,13 +26,18 @@ public final class RunningOrderer implements AutoCloseable {
 
     /** Serves the blocks in {@code folder}, with the keys and at the address of {@code chains}. */
     public RunningOrderer(ValidChains chains, Path folder) throws IOException {
+        this(chains, chains.endpoint(), folder);
+    }
+
+    /** Listens at another address than the one that the peers dial. */
+    public RunningOrderer(ValidChains chains, Endpoint listen, Path folder) throws IOException {
         this.chains = chains;
         try {
             orderer = DevelopmentOrderer.open(folder, chains.orderer(), SignatureProvider.fastest());
             Path tls = chains.material().orderer().resolve("tls");
             OrdererServer.Tls credentials = new OrdererServer.Tls(
                     TlsCredentials.ofFiles(tls.resolve("server.crt"), tls.resolve("server.key")), List.of());
-            server = OrdererServer.start(orderer, chains.endpoint().toListen(), Optional.of(credentials), resources);
+            server = OrdererServer.start(orderer, listen.toListen(), Optional.of(credentials), resources);
         } catch (IOException | RuntimeException e) {
             resources.close();
             throw e;

@@ -73,7 +73,8 @@ final class Driver {
 
     /** Compiles the driver's own code, which would otherwise slow the cold blocks of the first mode alone. */
     private void rehearse() throws IOException {
-        try (Orderers.Running orderer = Orderers.development(testbed.chain(), directory.resolve("rehearsal"));
+        try (Orderers.Running orderer = Orderers.start(
+                        null, testbed.chain(), testbed.chain().endpoint(), directory.resolve("rehearsal"));
                 Traffic traffic = new Traffic(testbed.chain(), workload, plan.rate)) {
             for (int block = 0; block < Math.min(REHEARSAL_BLOCKS, plan.blocks()); block++) {
                 traffic.send();
@@ -88,9 +89,8 @@ final class Driver {
         Path own = directory.resolve(mode.toString());
         Consumer<String> progress = text -> progress(mode + ": " + text);
         progress.accept("starting the orderer and " + plan.peers + " peers");
-        try (Orderers.Running orderer = goOrderer == null
-                        ? Orderers.development(testbed.chain(), own.resolve("orderer"))
-                        : Orderers.fabric(goOrderer, testbed.chain(), own.resolve("orderer"));
+        try (Orderers.Running orderer = Orderers.start(
+                        goOrderer, testbed.chain(), testbed.chain().endpoint(), own.resolve("orderer"));
                 Traffic traffic = new Traffic(testbed.chain(), workload, plan.rate);
                 Organisation organisation = new Organisation(testbed, mode)) {
             organisation.start(mode.isGo() ? goPeer : null, own, plan.transactions);

@@ -11,24 +11,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Calls the tools of Linux, and reads {@code /proc}, for what Java does not offer. */
-final class Linux {
+public final class Linux {
     private static final int KIB = 1024;
     private static final List<String> PARENT_DEATH_SIGNAL = List.of("setpriv", "--pdeathsig", "KILL");
     private static final boolean HAS_PARENT_DEATH_SIGNAL = succeeds(prefixed(PARENT_DEATH_SIGNAL, List.of("true")));
 
     private Linux() {}
 
-    static List<String> prefixed(List<String> prefix, List<String> command) {
+    public static List<String> prefixed(List<String> prefix, List<String> command) {
         return Stream.concat(prefix.stream(), command.stream()).toList();
     }
 
     /** Returns a command that the kernel kills when the thread that has started it ends, even if that thread's process is killed. */
-    static List<String> mortal(List<String> command) {
+    public static List<String> mortal(List<String> command) {
         return HAS_PARENT_DEATH_SIGNAL ? prefixed(PARENT_DEATH_SIGNAL, command) : command;
     }
 
     /** Runs a command with some text as its input, and returns its output. */
-    static String run(List<String> command, String input) {
+    public static String run(List<String> command, String input) {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -45,7 +45,7 @@ final class Linux {
         }
     }
 
-    static boolean succeeds(List<String> command) {
+    public static boolean succeeds(List<String> command) {
         try {
             run(command, "");
             return true;
@@ -55,7 +55,7 @@ final class Linux {
     }
 
     /** Sends a signal, such as {@code STOP}, to processes. */
-    static void signal(String name, List<ProcessHandle> processes) {
+    public static void signal(String name, List<ProcessHandle> processes) {
         String ids = processes.stream().map(each -> " " + each.pid()).collect(Collectors.joining());
         run(List.of("sh", "-c", "kill -s " + name + ids), "");
     }

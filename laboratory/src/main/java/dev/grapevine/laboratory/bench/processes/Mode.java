@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Which peer is measured, and how its blocks reach it. */
-enum Mode {
+public enum Mode {
     GO_GOSSIP(true, true),
     GO_DIRECT(true, false),
     GRAPEVINE_GOSSIP(false, true),
@@ -18,17 +18,17 @@ enum Mode {
         this.gossip = gossip;
     }
 
-    boolean isGo() {
+    public boolean isGo() {
         return go;
     }
 
     /** Says whether an elected leader pulls the blocks for all. Otherwise every peer pulls them from the orderer. */
-    boolean isGossip() {
+    public boolean isGossip() {
         return gossip;
     }
 
     /** Returns the configuration that selects this mode, which is the same for both kinds of peer. */
-    Map<String, String> variables() {
+    public Map<String, String> variables() {
         return Map.of(
                 "CORE_PEER_GOSSIP_USELEADERELECTION", String.valueOf(gossip),
                 "CORE_PEER_GOSSIP_ORGLEADER", String.valueOf(!gossip),

@@ -4,6 +4,7 @@ import com.google.common.net.InetAddresses;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.laboratory.bench.MeasuredPeer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,13 +16,13 @@ import java.util.stream.IntStream;
  * A network namespace for each peer, joined by veth pairs to a bridge in the driver's namespace, as a container engine does it. The namespaces
  * last until the driver exits.
  */
-final class Namespaces {
+public final class Namespaces {
     /** This range is reserved for benchmarks (RFC 2544). */
     private static final String SUBNET = "198.18.0.";
 
     private static final int BRIDGE_HOST = 254;
     /** The address of the driver and the orderer. */
-    static final String HUB = SUBNET + BRIDGE_HOST;
+    public static final String HUB = SUBNET + BRIDGE_HOST;
 
     private static final List<String> IP = List.of("ip", "-batch", "-");
 
@@ -30,7 +31,7 @@ final class Namespaces {
 
     private final int peers;
 
-    Namespaces(int peers) throws IOException {
+    public Namespaces(int peers) throws IOException {
         this.peers = peers;
         if (Files.readAllLines(Path.of("/proc/net/route")).size() > 1) {
             throw new CommandFailure("the driver's network namespace is in use, so no links are added to it");
@@ -58,31 +59,58 @@ final class Namespaces {
      * Neighbours are permanent for two reasons. Learned entries of all namespaces count against one limit of the host, and a failed ARP request
      * would tell a peer that an address has vanished.
      */
-    private String configuration(String device, int host) {
-        String neighbours = IntStream.concat(IntStream.rangeClosed(1, peers), IntStream.of(BRIDGE_HOST))
+    private String neighbours(String device, int host) {
+        return IntStream.concat(IntStream.rangeClosed(1, peers), IntStream.of(BRIDGE_HOST))
                 .filter(other -> other != host)
-                .mapToObj(other -> "neighbour add %s%d lladdr %s dev %s nud permanent\n"
+                .mapToObj(other -> "neighbour replace %s%d lladdr %s dev %s nud permanent\n"
                         .formatted(SUBNET, other, mac(other), device))
                 .collect(Collectors.joining());
+    }
+
+    private String configuration(String device, int host) {
         return """
             link set dev lo up
             link set dev %1$s address %2$s up
             address add %3$s%4$d/24 dev %1$s
-            """.formatted(device, mac(host), SUBNET, host) + neighbours;
+            """.formatted(device, mac(host), SUBNET, host) + neighbours(device, host);
     }
 
     private static String mac(int host) {
         return "02:00:00:00:00:%02x".formatted(host);
     }
 
-    MeasuredPeer.Place place(int peer) {
-        return new MeasuredPeer.Place(peer, InetAddresses.forString(SUBNET + (peer + 1)), 7051, 7052, 9443);
+    public MeasuredPeer.Place place(int peer) {
+        return new MeasuredPeer.Place(peer, address(peer + 1), 7051, 7052, 9443);
     }
 
     /** Returns a command that runs in a peer's namespace. */
-    List<String> inside(int peer, List<String> command) {
+    public List<String> inside(int peer, List<String> command) {
         return Linux.prefixed(
                 List.of("nsenter", "--net=/proc/" + holders.get(peer).pid() + "/ns/net"), command);
+    }
+
+    /** Gives the driver's namespace a further address, and returns it. */
+    public InetAddress addHubAddress(int host) {
+        Linux.run(IP, "address add " + SUBNET + host + "/24 dev hub\n");
+        return address(host);
+    }
+
+    /** Returns the address in the bridge's subnet that ends with a number. */
+    public static InetAddress address(int host) {
+        return InetAddresses.forString(SUBNET + host);
+    }
+
+    /** Replaces a peer's address. Packets to the old address are then dropped without an answer. */
+    public void move(int peer, int host) {
+        Linux.run(
+                inside(peer, IP),
+                "address flush dev eth0\naddress add " + SUBNET + host + "/24 dev eth0\n"
+                        + neighbours("eth0", peer + 1));
+    }
+
+    /** Returns the interface of the driver's namespace through which all packets to a peer pass. */
+    public String linkTo(int peer) {
+        return "veth" + peer;
     }
 
     /** Takes a peer off the bridge, so that packets to its address are dropped without an answer. */

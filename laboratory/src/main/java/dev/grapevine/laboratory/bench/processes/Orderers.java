@@ -22,35 +22,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Starts an orderer with a chain that has only its genesis block. */
-final class Orderers {
+public final class Orderers {
     private static final int TIMEOUT_MILLIS = 60_000;
 
     /** An orderer that runs until it is closed. */
-    interface Running extends AutoCloseable {
+    public interface Running extends AutoCloseable {
         @Override
         void close();
     }
 
     private Orderers() {}
 
+    /** Starts Fabric's orderer if its binary is given, and otherwise the development orderer. */
+    public static Running start(@Nullable String program, ValidChains chain, Endpoint listen, Path directory)
+            throws IOException {
+        return program == null ? development(chain, listen, directory) : fabric(program, chain, listen, directory);
+    }
+
     /** Starts the development orderer in this process. */
-    static Running development(ValidChains chain, Path directory) throws IOException {
+    private static Running development(ValidChains chain, Endpoint listen, Path directory) throws IOException {
         DevelopmentOrderer.store(
                 directory,
                 ValidChains.FIRST,
                 List.of(Input.block(chain.genesis(ValidChains.FIRST))).iterator());
-        return new RunningOrderer(chain, directory)::close;
+        return new RunningOrderer(chain, listen, directory)::close;
     }
 
     /** Starts Fabric's orderer, which finds its {@code orderer.yaml} in {@code FABRIC_CFG_PATH}. */
-    static Running fabric(String program, ValidChains chain, Path directory) throws IOException {
+    private static Running fabric(String program, ValidChains chain, Endpoint listen, Path directory)
+            throws IOException {
         int adminPort = Ports.free();
         NodeProcess process = new NodeProcess(
                 "the orderer",
                 Linux.mortal(List.of(program)),
-                variables(chain, directory, adminPort),
+                variables(chain, listen, directory, adminPort),
                 Files.createDirectories(directory).resolve("log"));
         byte[] genesis = Files.readAllBytes(chain.genesis(ValidChains.FIRST));
         process.start();
@@ -68,8 +76,8 @@ final class Orderers {
         return process::stop;
     }
 
-    private static Map<String, String> variables(ValidChains chain, Path directory, int adminPort) throws IOException {
-        Endpoint endpoint = chain.endpoint();
+    private static Map<String, String> variables(ValidChains chain, Endpoint endpoint, Path directory, int adminPort)
+            throws IOException {
         return """
             ORDERER_GENERAL_LISTENADDRESS=%1$s
             ORDERER_GENERAL_LISTENPORT=%2$d

@@ -40,7 +40,7 @@ final class Organisation implements AutoCloseable {
         for (MeasuredPeer.Place place : testbed.places()) {
             Path own = Files.createDirectories(directory.resolve("peer" + place.number()));
             Path ledger = own.resolve("data");
-            List<String> program = MeasuredProgram.command(goPeer, own, javaOptions(own));
+            List<String> program = MeasuredProgram.command(goPeer, own, Supervisor.peerOptions(own));
             MeasuredPeer peer = new MeasuredPeer(
                     testbed.chain(), testbed.command(place.number(), program), own, place, variables(place, ledger));
             peers.add(new WatchedPeer(peer, place, ledger, transactionsPerBlock));
@@ -51,11 +51,6 @@ final class Organisation implements AutoCloseable {
             peer.awaitAnswer();
             peer.watch();
         }
-    }
-
-    /** A killed JVM leaves its unpacked native libraries behind, so its temporary directory lies within the run's directory. */
-    private static List<String> javaOptions(Path own) {
-        return Linux.prefixed(Supervisor.peerOptions(), List.of("-Djava.io.tmpdir=" + own));
     }
 
     private Map<String, String> variables(MeasuredPeer.Place place, Path ledger) {

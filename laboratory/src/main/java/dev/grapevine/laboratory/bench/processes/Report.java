@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Formats the report as a table with a column for each mode. */
-final class Report {
+public final class Report {
     private static final String UNMEASURED = "-";
 
     private record Row(String label, String pointer, int decimals) {}
@@ -63,7 +63,7 @@ final class Report {
     }
 
     /** Returns a sentence for each mode that has failed. */
-    static List<String> failures(JsonNode report) {
+    public static List<String> failures(JsonNode report) {
         return report.path("modes").properties().stream()
                 .filter(mode -> mode.getValue().has("failure"))
                 .map(mode -> mode.getValue().path("failure").asText() + " (in the mode " + mode.getKey() + ")")
@@ -76,7 +76,8 @@ final class Report {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String cell(JsonNode value, int decimals) {
+    /** Formats a number or a list of numbers, and shows a dash for anything else. */
+    public static String cell(JsonNode value, int decimals) {
         if (value.isArray()) {
             return IntStream.range(0, value.size())
                     .mapToObj(index -> cell(value.get(index), decimals))
@@ -85,7 +86,8 @@ final class Report {
         return value.isNumber() ? String.format(Locale.ROOT, "%,." + decimals + "f", value.asDouble()) : UNMEASURED;
     }
 
-    private static String aligned(List<String> row, List<List<String>> table) {
+    /** Pads the cells of a row to the widths of the table's columns. */
+    public static String aligned(List<String> row, List<List<String>> table) {
         return IntStream.range(0, row.size())
                 .mapToObj(column -> {
                     int width = table.stream()

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the command again in a second process, the driver, which does the measuring. A running JVM cannot enter a network namespace, so the driver
  * is started in a new one. All links are created there, and the kernel removes them with the last process.
  */
-final class Supervisor {
+public final class Supervisor {
     private static final String DIRECTORY = "GRAPEVINE_DRIVER_DIRECTORY";
     private static final String ISOLATED = "GRAPEVINE_DRIVER_ISOLATED";
     /** The first command works for root, and the second where unprivileged users may create namespaces. */
@@ -35,7 +35,7 @@ final class Supervisor {
      *
      * @param isolated whether the driver has a network namespace of its own
      */
-    record Assignment(Path directory, boolean isolated) {}
+    public record Assignment(Path directory, boolean isolated) {}
 
     private Supervisor() {}
 
@@ -48,6 +48,11 @@ final class Supervisor {
     /** Returns the JVM options for a Grapevine peer that the driver starts. */
     static List<String> peerOptions() {
         return Linux.prefixed(ManagementFactory.getRuntimeMXBean().getInputArguments(), userOptions());
+    }
+
+    /** A killed JVM leaves its unpacked native libraries behind, so its temporary directory lies within the run's directory. */
+    public static List<String> peerOptions(Path own) {
+        return Linux.prefixed(peerOptions(), List.of("-Djava.io.tmpdir=" + own));
     }
 
     private static List<String> userOptions() {

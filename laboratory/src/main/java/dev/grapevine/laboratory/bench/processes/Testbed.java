@@ -30,8 +30,8 @@ import org.hyperledger.fabric.protos.orderer.etcdraft.Options;
  *
  * @param namespaces empty if the peers share the loopback interface
  */
-record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Optional<Namespaces> namespaces) {
-    static final String CHANNEL = ValidChains.FIRST.name();
+public record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Optional<Namespaces> namespaces) {
+    public static final String CHANNEL = ValidChains.FIRST.name();
 
     private static final int MAX_BLOCK_BYTES = 10 << 20;
     /** Only the chaincode's definition waits for this timeout. Every other block is cut by its number of transactions. */
@@ -61,8 +61,8 @@ record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Optional<Name
         return new Testbed(chain, List.copyOf(places), namespaces);
     }
 
-    /** Replaces a node's TLS certificate with one for its address, and returns that certificate. */
-    private static ByteString certify(Path node, String host) throws IOException {
+    /** Replaces a node's TLS certificate with one for its addresses, and returns that certificate. */
+    public static ByteString certify(Path node, String... hosts) throws IOException {
         ByteString pem = ByteString.EMPTY;
         try (Stream<Path> files = Files.list(node.resolve("../../tlsca"))) {
             for (Path file : files.toList()) {
@@ -72,14 +72,14 @@ record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Optional<Name
         IssuedCertificate issued = CertificateAuthority.find(
                         pem, Validity.startingNow(Instant.now()), new SecureRandom())
                 .orElseThrow()
-                .issueTls(node.getFileName().toString(), List.of(host));
+                .issueTls(node.getFileName().toString(), List.of(hosts));
         Files.write(node.resolve("tls/server.crt"), issued.pem().toByteArray());
         Files.write(node.resolve("tls/server.key"), issued.keyPem().toByteArray());
         return issued.pem();
     }
 
     /** Describes a Raft cluster of one orderer, with the options of Fabric's sample configuration. */
-    private static ByteString raft(Endpoint orderer, ByteString certificate) {
+    public static ByteString raft(Endpoint orderer, ByteString certificate) {
         return ConfigMetadata.newBuilder()
                 .addConsenters(Consenter.newBuilder()
                         .setHost(orderer.host())

@@ -1,0 +1,142 @@
+package dev.grapevine.laboratory.bench.availability;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.Output;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.laboratory.bench.processes.Linux;
+import dev.grapevine.laboratory.bench.processes.Mode;
+import dev.grapevine.laboratory.bench.processes.Report;
+import dev.grapevine.laboratory.bench.processes.RunOptions;
+import dev.grapevine.laboratory.bench.processes.Supervisor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Measures what gateway clients notice of restarts, crashes and network faults. */
+@Command(
+        name = "availability",
+        description = {
+            "Count the calls of gateway clients that fail while peers restart, move or crash and while the network has faults. Two organisations have two peer processes each.",
+            "It needs Linux with ip, ss, tc and nft, and either root or user namespaces. Failed calls are results, so the exit code is 1 only if an event could not be carried out."
+        },
+        mixinStandardHelpOptions = true)
+public final class AvailabilityCommand implements Callable<Integer> {
+    private static final int MAX_RATE = 50;
+
+    @Mixin
+    private Output output;
+
+    @Option(
+            names = "--events",
+            paramLabel = "EVENT",
+            split = ",",
+            description =
+                    "The events to measure, separated by commas; by default all. They always run in this order: ${COMPLETION-CANDIDATES}.")
+    private List<Event> events = List.of();
+
+    @Option(
+            names = "--modes",
+            paramLabel = "MODE",
+            split = ",",
+            description =
+                    "The modes to measure, separated by commas: ${COMPLETION-CANDIDATES}. The default is grapevine-gossip, and with --peer-binary also go-direct.")
+    private List<Mode> modes = List.of();
+
+    @Option(
+            names = "--rate",
+            paramLabel = "R",
+            defaultValue = "4",
+            description = "Calls per second of all clients together (${DEFAULT-VALUE}; 2 to " + MAX_RATE + ").")
+    private double rate;
+
+    @Mixin
+    private RunOptions run;
+
+    @Option(
+            names = "--grapevine-binary",
+            paramLabel = "PROGRAM",
+            description = "The grapevine command of another installation, which is measured instead of this one.")
+    private @Nullable String grapevine;
+
+    @Option(
+            names = "--old-grapevine-binary",
+            paramLabel = "PROGRAM",
+            description =
+                    "The grapevine command from which the rolling upgrade starts. Without it, Grapevine's modes skip that event.")
+    private @Nullable String oldGrapevine;
+
+    @Option(
+            names = "--old-peer-binary",
+            paramLabel = "PROGRAM",
+            description =
+                    "Fabric's peer binary from which the rolling upgrade starts. Without it, the Go modes skip that event.")
+    private @Nullable String oldGoPeer;
+
+    @Override
+    public Integer call() throws IOException {
+        if (Double.isNaN(rate) || rate < 2 || rate > MAX_RATE) {
+            throw new WrongUsage("--rate must be 2 to " + MAX_RATE);
+        }
+        List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
+        return run.supervise(true, assignment -> {
+            checkSurroundings(assignment);
+            JsonNode report = Json.of(measure(chosen, assignment.directory()));
+            output.print(report, AvailabilityReport.text(report));
+            return Report.failures(report);
+        });
+    }
+
+    private void checkSurroundings(Supervisor.Assignment assignment) {
+        if (!assignment.isolated()) {
+            throw new CommandFailure(
+                    "network namespaces are not available; they need ip, unshare and nsenter, and either root or user namespaces");
+        }
+        Stream.of("nft", "tc", "ss").forEach(tool -> Linux.run(List.of(tool, "-V"), ""));
+        Stream.of(grapevine, oldGrapevine)
+                .filter(Objects::nonNull)
+                .forEach(program -> Linux.run(List.of(program, "--version"), ""));
+        if (oldGoPeer != null) {
+            Linux.run(List.of(oldGoPeer, "version"), "");
+        }
+    }
+
+    private Map<String, Object> measure(List<Mode> chosen, Path directory) throws IOException {
+        Set<Event> ordered = events.isEmpty() ? EnumSet.allOf(Event.class) : EnumSet.copyOf(events);
+        Map<String, Object> results = new LinkedHashMap<>();
+        long start = System.nanoTime();
+        try (Site site = new Site(directory.resolve("keys"))) {
+            for (Mode mode : chosen) {
+                Programs programs = mode.isGo()
+                        ? new Programs(mode, run.goPeer(), oldGoPeer, run.goOrderer())
+                        : new Programs(mode, grapevine, oldGrapevine, run.goOrderer());
+                Consumer<String> progress = text -> output.remark("grapevine: [%d s] %s: %s"
+                        .formatted(Duration.ofNanos(System.nanoTime() - start).toSeconds(), mode, text));
+                results.put(
+                        mode.toString(),
+                        new EventSeries(site, programs, directory.resolve(mode.toString()), rate, progress)
+                                .run(ordered));
+            }
+        }
+        Map<String, Object> report = new LinkedHashMap<>();
+        report.put("calls_per_s", rate);
+        report.put("cores", Runtime.getRuntime().availableProcessors());
+        report.put("orderer", run.goOrderer() == null ? "development" : "Fabric");
+        report.put("modes", results);
+        return report;
+    }
+}

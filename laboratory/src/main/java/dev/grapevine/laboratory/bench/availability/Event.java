@@ -1,0 +1,70 @@
+package dev.grapevine.laboratory.bench.availability;
+
+import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.processes.Linux;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The events in the order in which they run. The upgrade is first because the network starts with the old release, and the proxy is last because it stays. */
+enum Event {
+    ROLLING_UPGRADE,
+    NO_FAULT,
+    DEAD_CONNECTIONS,
+    LOST_ORDERER,
+    LEADER_WITHOUT_ORDERER,
+    PARTITION,
+    ONE_WAY_PARTITION,
+    PACKET_LOSS,
+    FROZEN_PEER,
+    KILLED_PEER,
+    SLOW_LINK,
+    ROLLING_RESTART,
+    MOVED_PEERS,
+    WRONG_CLOCK,
+    PROXY_RESTART;
+
+    /** Returns why this event cannot be measured with some programs, or nothing if it can. */
+    Optional<String> obstacle(Programs programs) {
+        boolean go = programs.mode().isGo();
+        if (this == ROLLING_UPGRADE && programs.oldPeer() == null) {
+            return Optional.of(
+                    "no earlier release was named with " + (go ? "--old-peer-binary" : "--old-grapevine-binary"));
+        }
+        if (this == WRONG_CLOCK && go) {
+            return Optional.of("faketime cannot change the clock of a Go program");
+        }
+        if (this == WRONG_CLOCK && !Linux.succeeds(PeerFaults.FIND_FAKETIME)) {
+            return Optional.of("faketime is not installed");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the action that causes the fault, checks its effect and ends it. */
+    Runnable fault(Network network, Trial trial) {
+        PeerFaults peers = new PeerFaults(network, trial);
+        LinkFaults links = new LinkFaults(network, trial);
+        return switch (this) {
+            case ROLLING_UPGRADE, ROLLING_RESTART -> peers::restartInTurn;
+            case NO_FAULT -> () -> Await.elapse(Duration.ofSeconds(10));
+            case DEAD_CONNECTIONS -> links::dropOrdererConnections;
+            case LOST_ORDERER -> links::loseOrderer;
+            case LEADER_WITHOUT_ORDERER -> links::cutLeaderFromOrderers;
+            case PARTITION -> links::partition;
+            case ONE_WAY_PARTITION -> links::partitionOneWay;
+            case PACKET_LOSS -> links::losePackets;
+            case FROZEN_PEER -> peers::freeze;
+            case KILLED_PEER -> peers::kill;
+            case SLOW_LINK -> new SlowLink(network, trial)::catchUp;
+            case MOVED_PEERS -> peers::move;
+            case WRONG_CLOCK -> peers::runWithWrongClock;
+            case PROXY_RESTART -> links::restartProxy;
+        };
+    }
+
+    /** Returns the name on the command line and in the report. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,59 @@
+package dev.grapevine.laboratory.bench.availability;
+
+import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.processes.Linux;
+import dev.grapevine.laboratory.bench.processes.Namespaces;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Applies nftables rules to the packets that arrive in any namespace. A drop at the receiver is silent, whereas the sender's kernel would notice its own. */
+record Firewall(Namespaces namespaces) {
+    private static final List<String> NFT = List.of("nft", "-f", "-");
+    private static final Pattern COUNTER = Pattern.compile("counter packets \\d+ bytes (\\d+)");
+
+    /** Drops the packets that meet any of the conditions for some time, and returns their bytes. */
+    long drop(List<String> conditions, Duration time) {
+        return LongStream.of(apply(conditions, "drop", time)).sum();
+    }
+
+    /** Returns the bytes that meet each condition within some time. */
+    long[] count(List<String> conditions, Duration time) {
+        return apply(conditions, "accept", time);
+    }
+
+    private long[] apply(List<String> conditions, String verdict, Duration time) {
+        String rules = conditions.stream()
+                .map(condition -> "iifname != lo " + condition + " counter " + verdict + "\n")
+                .collect(Collectors.joining());
+        try {
+            everywhere("table ip fault {\nchain arriving {\ntype filter hook input priority 0\n" + rules + "}\n}\n");
+            Await.elapse(time);
+            return bytesByRule(everywhere("list table ip fault\n"), conditions.size());
+        } finally {
+            everywhere("add table ip fault\ndelete table ip fault\n");
+        }
+    }
+
+    private String everywhere(String script) {
+        return Stream.concat(
+                        Stream.of(NFT), IntStream.range(0, Site.PEERS).mapToObj(peer -> namespaces.inside(peer, NFT)))
+                .map(command -> Linux.run(command, script))
+                .collect(Collectors.joining());
+    }
+
+    /** Adds up the counters in several listings of the same rules. */
+    static long[] bytesByRule(String listings, int rules) {
+        long[] bytes = new long[rules];
+        Matcher counter = COUNTER.matcher(listings);
+        for (int found = 0; counter.find(); found++) {
+            bytes[found % rules] += Long.parseLong(counter.group(1));
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.grapevine.laboratory.bench.availability;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Input;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.LifecycleClient;
+import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.demo.PeerStatus;
+import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.laboratory.bench.LoadChaincode;
+import dev.grapevine.laboratory.bench.ValidChains;
+import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.processes.Namespaces;
+import dev.grapevine.laboratory.bench.processes.Testbed;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.MspId;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
+
+/** The running peers of one mode, with their chaincode. */
+final class Network implements AutoCloseable {
+    private static final int VALUE_BYTES = 250;
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Duration DEPLOYMENT_LIMIT = Duration.ofMinutes(1);
+
+    private final Site site;
+    private final Programs programs;
+    private final Path directory;
+    private final LoadChaincode chaincode;
+    private final TcpProxy proxy = new TcpProxy();
+    private final List<Peer> peers = new ArrayList<>();
+
+    Network(Site site, Programs programs, Path directory) throws IOException {
+        this.site = site;
+        this.programs = programs;
+        this.directory = directory;
+        this.chaincode = new LoadChaincode(
+                new LoadChaincode.Writes(1, VALUE_BYTES, VALUE_BYTES), new Endpoint(Namespaces.HUB, Ports.free()));
+    }
+
+    /** Starts the peers with the old or the measured release, joins them to the channel and deploys the chaincode. */
+    void start(boolean old) throws IOException {
+        for (int index = 0; index < Site.PEERS; index++) {
+            peers.add(new Peer(site, programs, index, directory));
+        }
+        peers.forEach(peer -> peer.start(old, Map.of()));
+        peers.forEach(Peer::awaitReady);
+        for (Peer peer : peers) {
+            try (Connection admin = peer.connectAsAdmin()) {
+                new PeerClient(admin).join(Input.read(site.chain().genesis(ValidChains.FIRST)));
+                boolean unused = new LifecycleClient(admin, "").install(chaincode.packageId(), chaincode.file());
+            }
+        }
+        awaitSettled();
+        List<MspId> members = List.of(NetworkMaterial.mspId(1), NetworkMaterial.mspId(2));
+        ApproveChaincodeDefinitionForMyOrgArgs definition = chaincode.definition(members, 1, Site.PEERS - 1);
+        administer(peers.get(0), lifecycle -> lifecycle.approve(definition));
+        administer(peers.get(2), lifecycle -> lifecycle.approve(definition));
+        administer(
+                peers.get(0),
+                lifecycle -> lifecycle.commit(
+                        definition, members.stream().map(MspId::name).toList()));
+    }
+
+    /** A step is repeated because it fails until the orderer has elected itself and the endorsers have committed the step before. */
+    private static void administer(Peer peer, Consumer<LifecycleClient> step) {
+        long limit = System.nanoTime() + DEPLOYMENT_LIMIT.toNanos();
+        try (Connection admin = peer.connectAsAdmin()) {
+            Await.until("the chaincode is not deployed", INTERVAL, () -> {
+                try {
+                    step.accept(new LifecycleClient(admin, Testbed.CHANNEL));
+                    return true;
+                } catch (CommandFailure e) {
+                    if (System.nanoTime() - limit > 0) {
+                        throw e;
+                    }
+                    return false;
+                }
+            });
+        }
+    }
+
+    /** Restarts all peers at once, so that no connection and no cached address remains. */
+    void restart(boolean behindProxy) {
+        peers.forEach(peer -> peer.process().kill());
+        if (behindProxy) {
+            startProxy();
+            peers.forEach(peer -> peer.reachAt(front(peer)));
+        }
+        peers.forEach(Peer::start);
+        awaitSettled();
+    }
+
+    void startProxy() {
+        for (Peer peer : peers) {
+            proxy.forward(
+                    new InetSocketAddress(front(peer), Site.PEER_PORT),
+                    new Endpoint(peer.address(), Site.PEER_PORT).toListen());
+        }
+    }
+
+    private static InetAddress front(Peer peer) {
+        return Namespaces.address(Site.PROXY_HOST + peer.index());
+    }
+
+    private void awaitSettled() {
+        Await.until("the peers have not found each other or agreed on leaders", INTERVAL, this::isSettled);
+    }
+
+    /** Says whether every peer is ready and knows all others and, with gossip, each organisation has exactly one leader. */
+    boolean isSettled() {
+        List<Integer> led = new ArrayList<>();
+        for (Peer peer : peers) {
+            Optional<PeerStatus> status = peer.status().filter(each -> each.members() == Site.PEERS - 1);
+            if (status.isEmpty() || !peer.backend().isReady()) {
+                return false;
+            }
+            if (status.get().leader()) {
+                led.add(peer.organisation());
+            }
+        }
+        return !isGossip() || led.equals(List.of(1, 2));
+    }
+
+    boolean isGossip() {
+        return programs.mode().isGossip();
+    }
+
+    /** Returns the leader of Org1, or its first peer if every peer pulls from the orderer. */
+    Peer leader() {
+        return peers.stream()
+                .filter(peer -> peer.organisation() == 1)
+                .filter(peer ->
+                        !isGossip() || peer.status().filter(PeerStatus::leader).isPresent())
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure("Org1 has no leader"));
+    }
+
+    Peer partner(Peer peer) {
+        return peers.get(Site.partner(peer.index()));
+    }
+
+    List<Peer> peers() {
+        return List.copyOf(peers);
+    }
+
+    Site site() {
+        return site;
+    }
+
+    TcpProxy proxy() {
+        return proxy;
+    }
+
+    @Override
+    public void close() {
+        peers.forEach(Peer::close);
+        chaincode.close();
+        proxy.stop();
+    }
+}

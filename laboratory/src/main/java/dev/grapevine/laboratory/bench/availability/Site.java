@@ -1,0 +1,155 @@
+package dev.grapevine.laboratory.bench.availability;
+
+import com.google.common.net.InetAddresses;
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
+import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.laboratory.bench.ValidChains;
+import dev.grapevine.laboratory.bench.processes.Linux;
+import dev.grapevine.laboratory.bench.processes.Namespaces;
+import dev.grapevine.laboratory.bench.processes.Testbed;
+import dev.grapevine.proto.Endpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The namespaces, host names, keys and genesis block that all modes share. Peers 0 and 1 belong to Org1, and peers 2 and 3 to Org2. */
+final class Site implements AutoCloseable {
+    static final int PEERS = 4;
+    static final int PEER_PORT = 7051;
+    /** One orderer serves all three orderer addresses, so no Raft election enters the figures. */
+    static final Endpoint ORDERER_LISTENER = new Endpoint("0.0.0.0", 7050);
+
+    // A peer's index is added to these numbers to give the last byte of an address.
+    static final int FIRST_HOST = 1;
+    static final int MOVED_HOST = 11;
+    static final int PROXY_HOST = 101;
+
+    private static final BatchLimits BATCH = new BatchLimits(10, 10 << 20, 2 << 20, Duration.ofMillis(500));
+    private static final String WITH_RESOLVER = """
+            for file in resolv.conf nsswitch.conf; do
+              [ ! -e /etc/$file ] || mount --no-mtab --bind "$0/$file" /etc/$file || exit
+            done
+            exec "$@"
+            """;
+
+    private final Namespaces namespaces;
+    private final ValidChains chain;
+    private final List<String> orderers;
+    private final NameServer names;
+
+    Site(Path directory) throws IOException {
+        namespaces = new Namespaces(PEERS);
+        chain = new ValidChains(directory);
+        orderers = Stream.of(201, 202, 203)
+                .map(namespaces::addHubAddress)
+                .map(InetAddress::getHostAddress)
+                .toList();
+        writeGenesis();
+        for (int peer = 0; peer < PEERS; peer++) {
+            Testbed.certify(
+                    keys(peer),
+                    host(peer),
+                    Namespaces.address(FIRST_HOST + peer).getHostAddress(),
+                    Namespaces.address(MOVED_HOST + peer).getHostAddress(),
+                    namespaces.addHubAddress(PROXY_HOST + peer).getHostAddress());
+        }
+        Files.writeString(directory.resolve("resolv.conf"), "nameserver " + Namespaces.HUB + "\n");
+        Files.writeString(directory.resolve("nsswitch.conf"), "passwd: files\ngroup: files\nhosts: files dns\n");
+        names = new NameServer(new InetSocketAddress(InetAddresses.forString(Namespaces.HUB), 53));
+    }
+
+    /** Every peer is an anchor peer. */
+    private void writeGenesis() throws IOException {
+        List<Endpoint> endpoints = orderers.stream()
+                .map(host -> new Endpoint(host, ORDERER_LISTENER.port()))
+                .toList();
+        ChannelProfile generated = chain.material()
+                .generate(ValidChains.FIRST, 2, 2, endpoints.get(0).toString());
+        List<ChannelProfile.Organisation> application = new ArrayList<>();
+        for (ChannelProfile.Organisation each : generated.application()) {
+            int first = 2 * application.size();
+            application.add(
+                    ChannelProfile.Organisation.ofPeers(each.name(), each.msp(), endpoint(first), endpoint(first + 1)));
+        }
+        ChannelProfile.Organisation ordering = generated.orderers().get(0);
+        ByteString certificate = Testbed.certify(chain.material().orderer(), orderers.toArray(String[]::new));
+        ChannelProfile channel = new ChannelProfile(
+                generated.channel(),
+                application,
+                List.of(ChannelProfile.Organisation.ofOrderers(
+                        ordering.name(),
+                        ordering.msp(),
+                        endpoints.stream().map(Endpoint::toString).toArray(String[]::new))),
+                generated.consensusType(),
+                Testbed.raft(endpoints.get(0), certificate),
+                BATCH,
+                generated.createdAt());
+        Files.write(chain.genesis(ValidChains.FIRST), GenesisBlock.of(channel).toByteArray());
+    }
+
+    static int organisation(int peer) {
+        return peer / 2 + 1;
+    }
+
+    /** Returns the other peer of the same organisation. */
+    static int partner(int peer) {
+        return peer ^ 1;
+    }
+
+    static String host(int peer) {
+        return "peer" + peer % 2 + ".org" + organisation(peer) + ".test";
+    }
+
+    static Endpoint endpoint(int peer) {
+        return new Endpoint(host(peer), PEER_PORT);
+    }
+
+    Path keys(int peer) {
+        return chain.material().peer(organisation(peer), peer % 2);
+    }
+
+    /** Returns a command that runs in a peer's network namespace, and in a mount namespace that makes it use this site's name server. */
+    List<String> command(int peer, List<String> program) {
+        return namespaces.inside(
+                peer,
+                Linux.prefixed(
+                        List.of(
+                                "unshare",
+                                "--mount",
+                                "sh",
+                                "-c",
+                                WITH_RESOLVER,
+                                chain.folder().toString()),
+                        Linux.mortal(program)));
+    }
+
+    Namespaces namespaces() {
+        return namespaces;
+    }
+
+    ValidChains chain() {
+        return chain;
+    }
+
+    /** Returns the IP addresses of the ordering service. */
+    List<String> orderers() {
+        return orderers;
+    }
+
+    NameServer names() {
+        return names;
+    }
+
+    @Override
+    public void close() {
+        names.close();
+    }
+}

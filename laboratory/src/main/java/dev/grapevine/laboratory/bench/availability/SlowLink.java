@@ -1,0 +1,81 @@
+package dev.grapevine.laboratory.bench.availability;
+
+import dev.grapevine.cli.client.GatewayClient;
+import dev.grapevine.cli.demo.PeerStatus;
+import dev.grapevine.laboratory.bench.LoadChaincode;
+import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.processes.Linux;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The event in which a follower misses large blocks and returns behind a slow link. It ends when the follower has those blocks, or after a limit. */
+record SlowLink(Network network, Trial trial) {
+    private static final int BLOCKS = 6;
+    private static final long BITS_PER_SECOND = 4_000_000;
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Pattern THROTTLED = Pattern.compile("overlimits [1-9]");
+
+    void catchUp() {
+        Peer leader = network.leader();
+        Peer follower = network.partner(leader);
+        trial.strike(follower.name());
+        follower.process().stop();
+        List<Long> missed = writeLargeBlocks(leader.backend().gateway());
+        String link = network.site().namespaces().linkTo(follower.index());
+        tc("qdisc add dev " + link + " root tbf rate " + BITS_PER_SECOND + "bit burst 64k latency 100ms");
+        try {
+            follower.start();
+            watch(follower, missed);
+            Trial.requireEffect(THROTTLED.matcher(tc("qdisc show dev " + link)).find(), "no packet was delayed");
+        } finally {
+            tc("qdisc delete dev " + link + " root");
+        }
+    }
+
+    /** Returns the numbers of the blocks. */
+    private static List<Long> writeLargeBlocks(GatewayClient gateway) {
+        List<String> ids = new ArrayList<>();
+        for (int block = 0; block < BLOCKS; block++) {
+            GatewayClient.Endorsed endorsed =
+                    gateway.endorse(GatewayClient.Call.of(LoadChaincode.NAME, List.of(LoadChaincode.LARGE)), List.of());
+            gateway.submit(endorsed);
+            ids.add(endorsed.id());
+        }
+        return ids.stream().map(id -> gateway.status(id).getBlockNumber()).toList();
+    }
+
+    /** The time runs from the follower's first response, and only the incompressible large values count as useful bytes. */
+    private void watch(Peer follower, List<Long> missed) {
+        Await.until(
+                follower.name() + " does not answer",
+                INTERVAL,
+                () -> follower.status().isPresent());
+        long start = System.nanoTime();
+        List<PeerStatus> seen = new ArrayList<>();
+        boolean caughtUp = Await.within(LIMIT, INTERVAL, () -> {
+            follower.status().ifPresent(seen::add);
+            return received(missed, seen) == BLOCKS;
+        });
+        double seconds = Trial.seconds(System.nanoTime() - start);
+        trial.note("caught_up", caughtUp);
+        trial.note("catch_up_s", seconds);
+        trial.note(
+                "link_use_percent",
+                100.0 * received(missed, seen) * LoadChaincode.LARGE_BYTES * Byte.SIZE / (seconds * BITS_PER_SECOND));
+        if (network.isGossip()) {
+            trial.note("led_while_behind", seen.stream().anyMatch(PeerStatus::leader));
+        }
+    }
+
+    private static long received(List<Long> missed, List<PeerStatus> seen) {
+        long height = seen.stream().mapToLong(PeerStatus::height).max().orElse(0);
+        return missed.stream().filter(block -> block < height).count();
+    }
+
+    private static String tc(String command) {
+        return Linux.run(List.of("tc", "-s", "-batch", "-"), command + "\n");
+    }
+}
