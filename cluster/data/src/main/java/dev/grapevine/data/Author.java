@@ -53,12 +53,22 @@ final class Author {
 
     Pending<Verdict<Entry>> write(Statement statement) {
         Instant now = ports.scheduler().wallTime();
+        long replaced = store.get(statement.collection(), statement.key()).version();
+        if (Version.isAhead(replaced, now)) {
+            return Pending.ready(
+                    ports.scheduler(),
+                    Verdict.rejected(
+                            "entry-of-the-future",
+                            "this node's clock has been set back: it says " + now + ", but " + statement.collection()
+                                    + "/" + statement.key() + " was written at " + Version.timeOf(replaced)
+                                    + ". That value would override this write, so the key cannot be changed before that time"));
+        }
         DataContent.Builder content = DataContent.newBuilder()
                 .setScope(scope.name())
                 .setName(statement.collection())
                 .setKey(statement.key())
                 .setWriter(self.pkiId().bytes())
-                .setVersion(clock.next(now));
+                .setVersion(clock.next(replaced, now));
         statement.value().ifPresent(content::setValue);
         Instant until = statement.timeToLive().map(now::plus).orElse(Instant.MAX);
         statement.timeToLive().ifPresent(any -> content.setUntil(until.toEpochMilli()));

@@ -25,7 +25,11 @@ public final class CounterShares {
      *
      * @param key under which nobody else writes
      */
-    public static Statement addition(EntryStore store, String collection, String key, long amount) {
+    public static Statement addition(EntryStore store, String collection, String key, long amount, Instant now) {
+        if (Version.isAhead(store.get(collection, key).version(), now)) {
+            // The clock has been set back, so this share cannot be changed for now.
+            return addition(store, collection, key + "+", amount, now);
+        }
         long share = number(store.get(collection, key).latest().flatMap(Entry::written));
         return Statement.of(collection, key, bytes(Math.addExact(share, amount)));
     }

@@ -54,7 +54,7 @@ final class Intake {
                     content.getValue().size() + " bytes exceed the value size limit of " + limits.valueBytes()
                             + "; share the data's location and hash instead");
         }
-        if (Version.timeOf(content.getVersion()).isAfter(now.plus(Version.TOLERANCE))) {
+        if (Version.isAhead(content.getVersion(), now)) {
             return fault(
                     "entry-of-the-future",
                     "the entry is dated " + Version.timeOf(content.getVersion()) + ", but this node's clock says "
@@ -79,8 +79,9 @@ final class Intake {
         List<UnverifiedEntry> claims = new ArrayList<>();
         for (DataEntry entry : entries) {
             var claim = UnverifiedEntry.of(entry);
-            Optional<Rejection> fault =
-                    claim.isAccepted() ? faultOf(claim.value().content(), now) : Optional.of(claim.rejection());
+            Optional<Rejection> fault = claim.isAccepted()
+                    ? faultOf(claim.value().content(), timeFor(claim.value(), from, now))
+                    : Optional.of(claim.rejection());
             fault.ifPresent(why -> ports.rejections().report(from, why));
             if (!claim.isAccepted()) {
                 // Nobody honest sends or passes on such a thing, and there may be thousands.
@@ -91,6 +92,12 @@ final class Intake {
             }
         }
         return claims;
+    }
+
+    /** A saved entry stays although the clock has been set back since, because this member may have its only copy. */
+    private Instant timeFor(UnverifiedEntry claim, PkiId from, Instant now) {
+        Instant written = Version.timeOf(claim.content().getVersion());
+        return from.equals(ports.self().pkiId()) && written.isAfter(now) ? written : now;
     }
 
     /**

@@ -38,4 +38,9 @@ public record Slot(List<Entry> entries) {
         return new Slot(
                 entries.stream().filter(entry -> !entry.writer().equals(writer)).toList());
     }
+
+    /** Returns the latest version, or 0 if there is no entry. */
+    long version() {
+        return latest().map(Entry::version).orElse(0L);
+    }
 }

@@ -15,9 +15,12 @@ final class Version {
 
     private long last;
 
-    /** A version later than all that this peer has given or seen. */
-    long next(Instant now) {
-        last = Math.max(last + 1, at(now));
+    /**
+     * Returns a version later than all that this peer has given or seen. After the clock has been set back, it is later only than the version that it
+     * replaces, because no member would accept a successor of the others.
+     */
+    long next(long replaced, Instant now) {
+        last = Math.max(Math.max(isAhead(last, now) ? 0 : last, replaced) + 1, at(now));
         return last;
     }
 
@@ -32,5 +35,10 @@ final class Version {
 
     static Instant timeOf(long version) {
         return Instant.ofEpochMilli(version >>> COUNTER_BITS);
+    }
+
+    /** Returns whether members with this time refuse a version. */
+    static boolean isAhead(long version, Instant now) {
+        return timeOf(version).isAfter(now.plus(TOLERANCE));
     }
 }

@@ -95,7 +95,9 @@ class ReadingTest {
         take(
                 store,
                 Words.entry(
-                        step.peer, number, CounterShares.addition(store, "counter/test", "run" + step.peer, number)));
+                        step.peer,
+                        number,
+                        CounterShares.addition(store, "counter/test", "run" + step.peer, number, Words.NOW)));
         for (SetRule rule : List.of(SetRule.GROWING, SetRule.ONCE, SetRule.MOST_CHANGES)) {
             String collection = "set/" + rule;
             try {

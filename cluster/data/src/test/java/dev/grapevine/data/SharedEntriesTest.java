@@ -243,7 +243,8 @@ class SharedEntriesTest {
                 peer.data
                         .write(
                                 Scope.EVERYBODY,
-                                held -> CounterShares.addition(held, "counter/jobs", peer.data.session(), 10))
+                                held -> CounterShares.addition(
+                                        held, "counter/jobs", peer.data.session(), 10, peer.node.wallTime()))
                         .join();
             }
             network.run(Duration.ofSeconds(1));

@@ -25,7 +25,7 @@ public final class SharedCounter {
     /** Adds an amount, which may be negative. */
     public Write add(long amount) {
         return access.write(held ->
-                CounterShares.addition(held, collection, access.entries().session(), amount));
+                CounterShares.addition(held, collection, access.entries().session(), amount, access.now()));
     }
 
     /** Registers a listener that receives the sum after each addition. */

@@ -119,7 +119,12 @@ class RemoteKeyTest {
                     .loop()
                     .execute(() -> assertThat(writer.write(
                                     Scope.EVERYBODY,
-                                    held -> CounterShares.addition(held, "counter/jobs", writer.session(), 1)))
+                                    held -> CounterShares.addition(
+                                            held,
+                                            "counter/jobs",
+                                            writer.session(),
+                                            1,
+                                            scenario.peer(0).loop().wallTime())))
                             .isNotDone());
         }
         scenario.network().run(Duration.ofSeconds(10));
