@@ -73,6 +73,11 @@ public final class ChannelRouter implements ChannelDispatch {
         joined.values().forEach(GossipChannel::memberAppeared);
     }
 
+    /** Call this when a member has left or failed. */
+    public void memberDisappeared() {
+        joined.values().forEach(GossipChannel::recountSoon);
+    }
+
     @Override
     public void receive(ReceivedMessage received) {
         GossipMessage message = received.message().message();

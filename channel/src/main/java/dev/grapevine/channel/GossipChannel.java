@@ -14,6 +14,7 @@ import dev.grapevine.gossip.pull.PullFrames;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,8 @@ public final class GossipChannel {
     /** After that most of the others are known, so that log and metrics need not wait for the first round. */
     private static final Duration FIRST_LOOK = Duration.ofSeconds(1);
 
+    private static final Duration RECOUNT_DELAY = Duration.ofMillis(10);
+
     private final GossipNode node;
     private final NodePorts ports;
     private final ChannelId id;
@@ -52,6 +55,8 @@ public final class GossipChannel {
     private final BlockSpread spread;
     private final ChannelInbox inbox;
     private final PeriodicTasks periodic;
+    private final MembershipTracker tracker;
+    private final Alarm recount;
     private Consumer<ReceivedMessage> stateHandler = received -> {};
     private Consumer<ReceivedMessage> privateDataHandler;
 
@@ -71,6 +76,8 @@ public final class GossipChannel {
         this.ports = node.ports();
         this.id = id;
         periodic = new PeriodicTasks(ports.scheduler());
+        tracker = new MembershipTracker(id, ports.meters());
+        recount = new Alarm(ports.scheduler());
         view = new ChannelView(ports, join, stateInfo);
         StateInfoSpread stateInfoSpread = new StateInfoSpread(node, ports, view, stateInfo);
         own = new StateInfoPublisher(ports, id, incarnation, stateInfoSpread::publish);
@@ -127,7 +134,7 @@ public final class GossipChannel {
     }
 
     private void start(GossipConfig config, StateInfoExchange exchange) {
-        MembershipTracker tracker = new MembershipTracker(id, ports.meters());
+        stateInfo.onChange(this::recountSoon);
         periodic.every(config.publishStateInfoInterval(), own::tick);
         periodic.every(config.requestStateInfoInterval(), () -> {
             if (!own.hasLeft()) {
@@ -137,7 +144,7 @@ public final class GossipChannel {
         periodic.every(config.stateInfoSweepInterval(), stateInfoIntake::forgetStrangers);
         Runnable look = () -> {
             if (own.hasLeft()) {
-                tracker.left();
+                tracker.count(0);
             } else {
                 tracker.look(view.takingPart());
             }
@@ -151,6 +158,16 @@ public final class GossipChannel {
     /** A member has appeared, so missing state info is asked for soon. */
     void memberAppeared() {
         earlyStateInfo.look();
+        recountSoon();
+    }
+
+    /** Updates the gauge of members. A count visits every member, so a larger network collects its changes for longer. */
+    void recountSoon() {
+        if (!recount.isSet()) {
+            recount.set(
+                    RECOUNT_DELAY.multipliedBy(stateInfo.size()),
+                    () -> tracker.count(own.hasLeft() ? 0 : view.takingPart().size()));
+        }
     }
 
     public ChannelId id() {
@@ -299,6 +316,7 @@ public final class GossipChannel {
 
     void stop() {
         periodic.stop();
+        recount.cancel();
         own.stop();
         earlyStateInfo.stop();
         blockIntake.stop();

@@ -27,9 +27,9 @@ final class MembershipTracker {
         this.known = GOSSIP_MEMBERSHIP_TOTAL_PEERS_KNOWN.in(meters, channel.name());
     }
 
-    /** We have left the channel: the others have not gone, but they are none of our business. */
-    void left() {
-        known.set(0);
+    /** Sets the gauge without logging. */
+    void count(int members) {
+        known.set(members);
     }
 
     /**

@@ -26,6 +26,7 @@ final class StateInfoCache {
     private final Map<PkiId, Long> heard = new HashMap<>();
 
     private long version;
+    private Runnable onChange = () -> {};
 
     /** No height held is greater; one that was may have been superseded by a smaller. */
     private long highest;
@@ -40,7 +41,9 @@ final class StateInfoCache {
         if (outcome == MessageStore.Outcome.ADDED) {
             heard.remove(subject(stateInfo));
             highest = higher(highest, stateInfo);
-            version += onlyHeight ? 0 : 1;
+            if (!onlyHeight) {
+                changed();
+            }
         }
         return outcome;
     }
@@ -124,7 +127,7 @@ final class StateInfoCache {
 
     private void forget(Predicate<SignedGossipMessage> doomed) {
         if (store.removeIf(doomed)) {
-            version++;
+            changed();
             heard.clear();
             highest = 0;
             store.messages().forEach(held -> highest = higher(highest, held));
@@ -136,5 +139,15 @@ final class StateInfoCache {
         return stateInfo.reading(
                 PkiId.class,
                 message -> new PkiId(message.message().getStateInfo().getPkiId()));
+    }
+
+    /** Sets the listener for changes of {@link #version}. */
+    void onChange(Runnable listener) {
+        onChange = listener;
+    }
+
+    private void changed() {
+        version++;
+        onChange.run();
     }
 }

@@ -60,6 +60,21 @@ class ChannelLifeTest {
                 .isEqualTo(3);
     }
 
+    @Test
+    void countsANewcomerAsSoonAsItIsInTheView() {
+        FakePeer late = peer(ORG1, "late");
+        network.acquaint();
+        late.join(CHANNEL, ORG1, ORG2);
+        for (int step = 0; step < 1000 && channel.peers().size() < 3; step++) {
+            network.runFor(Duration.ofMillis(10));
+        }
+
+        network.runFor(Duration.ofMillis(100));
+
+        assertThat(peer.meters.value("gossip_membership_total_peers_known", CHANNEL.name()))
+                .isEqualTo(3);
+    }
+
     private static boolean isHello(SignedGossipMessage message) {
         return message.type() == ContentCase.HELLO
                 && message.message().getHello().getMsgType() == PullMsgType.BLOCK_MSG;

@@ -56,6 +56,7 @@ public final class PeerNode extends Member {
 
             @Override
             public void left(NetworkMember member) {
+                channelRouter.memberDisappeared();
                 channels().forEach(channel -> channel.lost(member.pkiId()));
             }
 
