@@ -123,6 +123,16 @@ public final class Cluster implements AutoCloseable {
                 (parts, told) -> parts.member().discovery().removeListener(new Roster.Changes(parts.roster(), told)));
     }
 
+    /** Registers a listener that learns whether a member has left or has failed. {@link #onMembers} reports both as {@code LEFT}. */
+    public Subscription onDepartures(Executor executor, Consumer<Departure> listener) {
+        return subscriptions.events(
+                executor,
+                listener,
+                (parts, told) -> parts.member().discovery().addListener(new Roster.Departures(parts.roster(), told)),
+                (parts, told) ->
+                        parts.member().discovery().removeListener(new Roster.Departures(parts.roster(), told)));
+    }
+
     /** Replaces the properties that other members see; together they have at most 32 KiB. */
     public CompletableFuture<Void> setProperties(Map<String, String> properties) {
         Map<String, String> changed = Map.copyOf(properties);

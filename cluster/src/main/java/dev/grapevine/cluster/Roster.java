@@ -56,4 +56,17 @@ public final class Roster {
             told.accept(new MemberChange(kind, roster.describe(member)));
         }
     }
+
+    /** Notifies an application of departures. */
+    record Departures(Roster roster, Consumer<Departure> listener) implements MembershipListener {
+        @Override
+        public void left(NetworkMember member) {
+            listener.accept(new Departure(roster.describe(member), false));
+        }
+
+        @Override
+        public void failed(NetworkMember member) {
+            listener.accept(new Departure(roster.describe(member), true));
+        }
+    }
 }

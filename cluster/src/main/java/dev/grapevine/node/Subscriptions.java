@@ -113,6 +113,11 @@ public final class Subscriptions<P extends NodeParts> {
         }
 
         @Override
+        public void failed(NetworkMember member) {
+            executor.execute(() -> listener.failed(member));
+        }
+
+        @Override
         public void updated(NetworkMember member) {
             executor.execute(() -> listener.updated(member));
         }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,7 +87,11 @@ class ClusterTest {
         assertThatThrownBy(() -> first.tell(member(first, "db1"), "", ByteString.copyFrom(new byte[70_000])))
                 .hasMessageContaining("65536 bytes");
 
+        Queue<Departure> departures = new ConcurrentLinkedQueue<>();
+        first.onDepartures(Runnable::run, departures::add);
+        ClusterMember leaving = member(first, "db1");
         third.close();
+        eventually(() -> assertThat(departures).containsExactly(new Departure(leaving, false)));
         eventually(() -> assertThat(changes)
                 .contains(new MemberChange(
                         MemberChange.Kind.LEFT,
@@ -173,5 +178,31 @@ class ClusterTest {
         first.ask(member(first, "web2"), "cache", WORD, PATIENCE).join();
         assertThat(heard).hasSize(1);
         zone.put("billing", WORD).heldBy(2).join();
+    }
+
+    @Test
+    void aRenewalRepeatsNoEvent() throws IOException {
+        Cluster first = network.start(network.member("web1"));
+        Cluster second = network.start(network.member("web2"));
+        eventually(() -> assertThat(names(first)).containsExactly("web2"));
+        Consumer<String> publish = text -> first.data()
+                .events("deploy")
+                .publish(ByteString.copyFromUtf8(text), Duration.ofHours(1))
+                .heldBy(2)
+                .join();
+        Queue<String> heard = new ConcurrentLinkedQueue<>();
+        publish.accept("before the subscription");
+        second.data()
+                .events("deploy")
+                .onEvent(Runnable::run, event -> heard.add(event.value().toStringUtf8()));
+        publish.accept("before the renewal");
+
+        network.renew("web2");
+        second.renew().join();
+        eventually(() -> assertThat(names(second)).containsExactly("web1"));
+        second.data().complete().join();
+        publish.accept("after the renewal");
+
+        assertThat(heard).containsExactly("before the renewal", "after the renewal");
     }
 }

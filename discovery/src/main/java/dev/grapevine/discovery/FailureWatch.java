@@ -99,7 +99,7 @@ final class FailureWatch {
     void parted(PkiId pkiId) {
         if (table.isAlive(pkiId)) {
             log.info("A peer no longer shares a channel with this peer: {}", pkiId);
-            remove(pkiId, "no common channel");
+            remove(pkiId, "no common channel", false);
         }
     }
 
@@ -120,22 +120,26 @@ final class FailureWatch {
         table.find(pkiId)
                 .ifPresent(known -> known.outdate(time, ports.scheduler().wallNanos()));
         if (table.isAlive(pkiId)) {
-            bury(pkiId, "it sent a leave message");
+            bury(pkiId, "it sent a leave message", false);
         }
     }
 
     private void bury(PkiId pkiId, String why) {
+        bury(pkiId, why, true);
+    }
+
+    private void bury(PkiId pkiId, String why, boolean failed) {
         log.info("Peer is offline: peer={} reason={}", pkiId, why);
         if (isProbed(pkiId)) {
             table.find(pkiId)
                     .ifPresent(peer -> peer.fellSilent(ports.scheduler().nanoTime()));
         }
-        remove(pkiId, why);
+        remove(pkiId, why, failed);
     }
 
-    private void remove(PkiId pkiId, String why) {
+    private void remove(PkiId pkiId, String why, boolean failed) {
         silent(pkiId);
-        table.bury(pkiId);
+        table.bury(pkiId, failed);
         ports.comm().close(pkiId, why);
     }
 

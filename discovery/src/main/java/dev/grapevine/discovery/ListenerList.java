@@ -32,6 +32,11 @@ final class ListenerList implements MembershipListener {
     }
 
     @Override
+    public void failed(NetworkMember member) {
+        List.copyOf(listeners).forEach(listener -> scheduler.attempt(() -> listener.failed(member)));
+    }
+
+    @Override
     public void linkBroke(NetworkMember member) {
         List.copyOf(listeners).forEach(listener -> scheduler.attempt(() -> listener.linkBroke(member)));
     }

@@ -12,8 +12,13 @@ public interface MembershipListener {
     /** A peer that was unknown or dead is alive. */
     default void joined(NetworkMember member) {}
 
-    /** A peer that was alive is dead or was purged. */
+    /** A peer that was alive has sent a leave message or was purged. Failures arrive here too, unless {@link #failed} is overridden. */
     default void left(NetworkMember member) {}
+
+    /** A peer has stopped responding without a leave message. Go peers never send one. */
+    default void failed(NetworkMember member) {
+        left(member);
+    }
 
     /** The link to a living peer has broken, so messages to and from it may be lost. The peer may have been killed. */
     @Internal

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -196,21 +197,23 @@ final class MembershipTable {
     }
 
     /** A living peer dies. Does nothing to any other. */
-    void bury(PkiId pkiId) {
-        find(pkiId).filter(KnownPeer::isAlive).ifPresent(peer -> end(peer, Presence.DEAD));
+    void bury(PkiId pkiId, boolean failed) {
+        find(pkiId)
+                .filter(KnownPeer::isAlive)
+                .ifPresent(peer -> end(peer, Presence.DEAD, failed ? listener::failed : listener::left));
     }
 
     /** A peer leaves every view at once; its old messages stay refused. */
     void forget(PkiId pkiId) {
-        find(pkiId).ifPresent(peer -> end(peer, Presence.FORGOTTEN));
+        find(pkiId).ifPresent(peer -> end(peer, Presence.FORGOTTEN, listener::left));
     }
 
-    private void end(KnownPeer peer, Presence next) {
+    private void end(KnownPeer peer, Presence next, Consumer<NetworkMember> event) {
         Presence before = peer.presence();
         peer.become(next);
         moved(peer, before);
         if (before == Presence.ALIVE) {
-            listener.left(peer.member());
+            event.accept(peer.member());
         }
     }
 
@@ -247,7 +250,7 @@ final class MembershipTable {
                     Printable.of(member.endpoint()),
                     Printable.of(member.internalEndpoint()),
                     peer.pkiId());
-            end(peer, Presence.FORGOTTEN);
+            end(peer, Presence.FORGOTTEN, listener::left);
         } else if (peer.spare()) {
             LOG.info(
                     "Do not remove bootstrap or anchor peer endpoint {} from membership; it is offline and is still redialled",

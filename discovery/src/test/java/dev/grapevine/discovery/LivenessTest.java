@@ -86,6 +86,37 @@ class LivenessTest {
     }
 
     @Test
+    void everybodyTellsAPeerThatLeftFromOneThatFailed() {
+        List<TestPeer> peers = running(16);
+        List<String> events = new ArrayList<>();
+        peers.subList(2, 16)
+                .forEach(peer -> peer.discovery.addListener(new MembershipListener() {
+                    @Override
+                    public void left(NetworkMember member) {
+                        events.add("left " + member.pkiId());
+                    }
+
+                    @Override
+                    public void failed(NetworkMember member) {
+                        events.add("failed " + member.pkiId());
+                    }
+                }));
+
+        TestPeer leaving = peers.get(0);
+        leaving.loop.execute(() -> {
+            leaving.discovery.stop();
+            leaving.crashed = true;
+        });
+        peers.get(1).crash();
+        network.run(Duration.ofSeconds(30));
+
+        assertThat(events)
+                .hasSize(28)
+                .containsOnly(
+                        "left " + leaving.pkiId(), "failed " + peers.get(1).pkiId());
+    }
+
+    @Test
     void aPeerThatHasLeftIsWelcomeAgain() {
         List<TestPeer> peers = running(5);
         TestPeer leaving = peers.get(3);

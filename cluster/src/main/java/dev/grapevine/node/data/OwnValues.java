@@ -33,7 +33,7 @@ public final class OwnValues {
 
     /** Registers a listener for the values that members set, including this member. */
     public Subscription onChange(Executor executor, Consumer<SharedEvents.Event> listener) {
-        return access.subscribe(executor, listener, told -> new SharedEvents.News(collection, told));
+        return NewEntries.subscribe(access, collection, executor, listener);
     }
 
     /** The value that a peer has set; empty if it has none. */

@@ -1,9 +1,6 @@
 package dev.grapevine.node.data;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.data.Entry;
-import dev.grapevine.data.EntryStore;
-import dev.grapevine.data.Slot;
 import dev.grapevine.data.Statement;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.PkiId;
@@ -46,21 +43,6 @@ public final class SharedEvents {
 
     /** Registers a listener for new events, including those of this member. */
     public Subscription onEvent(Executor executor, Consumer<Event> listener) {
-        return access.subscribe(executor, listener, told -> new News(collection, told));
-    }
-
-    record News(String collection, Consumer<Event> told) implements EntryStore.Listener {
-        @Override
-        public void changed(String changed, String key, Slot before, Slot after) {
-            if (changed.equals(collection)) {
-                after.entries().stream()
-                        .filter(entry -> before.entries().stream().noneMatch(entry::repeats))
-                        .forEach(this::tell);
-            }
-        }
-
-        private void tell(Entry entry) {
-            entry.written().ifPresent(value -> told.accept(new Event(value, entry.writer())));
-        }
+        return NewEntries.subscribe(access, collection, executor, listener);
     }
 }
