@@ -80,6 +80,11 @@ public interface Comm {
         return false;
     }
 
+    /** Whether the link from a peer is a bottleneck: in the last two seconds, one message was still arriving after a noticeable time. */
+    default boolean isReceivingSlowly(PkiId peer) {
+        return false;
+    }
+
     /** Sets the listener that is called a few times a second while bulk data keeps arriving from a peer. */
     default void onReceiving(Consumer<PkiId> listener) {}
 

@@ -206,6 +206,13 @@ public final class GossipComm implements Comm {
     }
 
     @Override
+    public boolean isReceivingSlowly(PkiId peer) {
+        return links.get(peer)
+                .filter(link -> link.isReceivingSlowly(scheduler.nanoTime()))
+                .isPresent();
+    }
+
+    @Override
     public void onReceiving(Consumer<PkiId> listener) {
         receiving = listener;
     }

@@ -46,6 +46,10 @@ final class Link implements FrameStream.Listener {
     private final Runnable resume = this::write;
     private State state = State.CURRENT;
     private long receivingUntil;
+    private long slowUntil;
+
+    /** The time of the first progress since the last complete frame. */
+    private @Nullable Long incompleteSince;
 
     /**
      * @param dial what led to it; null if the peer dialled us
@@ -64,6 +68,7 @@ final class Link implements FrameStream.Listener {
         this.dial = dial;
         this.since = since;
         this.receivingUntil = since;
+        this.slowUntil = since;
         this.queue = queue;
         this.intake = intake;
         this.compression = compression;
@@ -183,7 +188,16 @@ final class Link implements FrameStream.Listener {
     boolean noteProgress(long now) {
         boolean running = isReceiving(now);
         receivingUntil = now + TRANSFER_GAP.toNanos();
+        if (incompleteSince == null) {
+            incompleteSince = now;
+        } else if (now - incompleteSince >= FrameStream.PROGRESS_INTERVAL.toNanos() / 2) {
+            slowUntil = receivingUntil;
+        }
         return running;
+    }
+
+    boolean isReceivingSlowly(long now) {
+        return now - slowUntil < 0;
     }
 
     boolean isReceiving(long now) {
@@ -192,6 +206,7 @@ final class Link implements FrameStream.Listener {
 
     @Override
     public void onFrame(ByteString frame) {
+        incompleteSince = null;
         if (state == State.ENDED) {
             return;
         }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A source that takes longer than its answers usually do loses the range at once to another one, though its answer is still
  * taken if it comes first. Unlike Fabric, which asks one peer for one range of eleven blocks after the other.
+ *
+ * <p>A response that is still arriving is not late. Asking again would send the same blocks over the same slow link.
  */
 final class CatchUp {
     private static final int MAX_FETCHES = 64;
@@ -28,6 +30,12 @@ final class CatchUp {
 
     /** No answer is late before this time, so that a collection of garbage or a busy moment is no reason to ask twice. */
     private static final long LEAST_PATIENCE = Duration.ofMillis(200).toNanos();
+
+    /** How often the links of the open requests are checked for progress. */
+    private static final long LINK_CHECK = Duration.ofMillis(100).toNanos();
+
+    /** A busy link extends a request to at most so many timeouts, because it may be busy with other messages. */
+    private static final int MOST_TIMEOUTS = 20;
 
     private final StateContext context;
     private final StateConfig config;
@@ -162,8 +170,23 @@ final class CatchUp {
     /** Takes ranges away from late sources, and gives up requests that have timed out. */
     void look() {
         long now = context.scheduler().nanoTime();
+        long timeout = config.responseTimeout().toNanos();
+        List<Source> sending = table.fetches().stream()
+                .map(Fetch::source)
+                .distinct()
+                .filter(source -> peers.isSending(source.peer()))
+                .toList();
         for (Fetch fetch : table.fetches()) {
-            if (now - fetch.sentAt() >= config.responseTimeout().toNanos()) {
+            long age = now - fetch.sentAt();
+            if (sending.contains(fetch.source()) && age / MOST_TIMEOUTS < timeout) {
+                fetch.progress(now);
+                if (age >= LEAST_PATIENCE
+                        && mayLose(fetch)
+                        && sources.hasFasterThan(fetch, age >= timeout && sending.size() == 1)) {
+                    fetch.lose(now);
+                }
+            }
+            if (now - fetch.progressAt() >= timeout) {
                 table.remove(fetch);
                 fetch.source().missed(fetch, now);
             } else if (isLate(fetch, now)) {
@@ -186,9 +209,9 @@ final class CatchUp {
         long now = context.scheduler().nanoTime();
         long timeout = config.responseTimeout().toNanos();
         Optional<Long> answer = table.fetches().stream()
-                .map(fetch -> mayLose(fetch) ? fetch.lateAt() - now : fetch.sentAt() + timeout - now)
+                .map(fetch -> mayLose(fetch) ? fetch.lateAt() - now : fetch.progressAt() + timeout - now)
                 .min(Long::compare)
-                .map(wait -> Math.max(0, wait));
+                .map(wait -> Math.max(0, Math.min(LINK_CHECK, wait)));
         Optional<Long> stream = lane.untilLate(now);
         return Stream.concat(answer.stream(), stream.stream()).min(Long::compare);
     }

@@ -28,4 +28,9 @@ public interface ChannelPeers {
 
     /** Sends without blocking and without a promise. */
     void send(SignedGossipMessage message, PkiId peer);
+
+    /** Whether a message of this peer has been arriving for a while and is still making progress, as on a slow link. */
+    default boolean isSending(PkiId peer) {
+        return false;
+    }
 }

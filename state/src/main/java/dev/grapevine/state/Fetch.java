@@ -15,8 +15,11 @@ final class Fetch {
     private final BlockRange range;
     private final long bytes;
     private final long sentAt;
-    private final long lateAt;
+    private final long patience;
+    private long progressAt;
+    private int overtaken;
     private boolean overdue;
+    private boolean responded;
 
     /**
      * @param bytes about as many as the answer will have
@@ -29,7 +32,8 @@ final class Fetch {
         this.range = range;
         this.bytes = bytes;
         this.sentAt = sentAt;
-        this.lateAt = sentAt + patience;
+        this.patience = patience;
+        this.progressAt = sentAt;
     }
 
     long nonce() {
@@ -53,7 +57,33 @@ final class Fetch {
     }
 
     long lateAt() {
-        return lateAt;
+        return progressAt + patience;
+    }
+
+    /** The time of the request, or of the last sign that its response is coming. Timeouts count from here. */
+    long progressAt() {
+        return progressAt;
+    }
+
+    /** The link is carrying this response, or a message that was queued before it. */
+    void progress(long now) {
+        if (overtaken < 2) {
+            progressAt = now;
+        }
+    }
+
+    /** The source has responded to a later request. It serves two at a time, so only the second such response suggests a loss. */
+    void overtake() {
+        overtaken++;
+    }
+
+    /** Only the first response counts, so that one request cannot make this peer verify without end. */
+    boolean acceptsResponse() {
+        return !responded;
+    }
+
+    void responded() {
+        responded = true;
     }
 
     boolean isOverdue() {

@@ -24,6 +24,7 @@ final class LagWatch {
     private final BlockPipeline blocks;
     private final Sources sources;
     private final Alarm alarm;
+    private final OrganisationLag organisation;
     private Runnable onChange = () -> {};
     private Lag lag = Lag.NONE;
     private boolean unserved;
@@ -34,6 +35,7 @@ final class LagWatch {
     LagWatch(BlockPipeline blocks, Sources sources) {
         this.blocks = blocks;
         this.sources = sources;
+        this.organisation = new OrganisationLag(blocks.buffer);
         this.alarm = new Alarm(blocks.context.scheduler());
     }
 
@@ -43,6 +45,10 @@ final class LagWatch {
 
     Lag lag() {
         return lag;
+    }
+
+    boolean isTrailing() {
+        return organisation.isTrailing();
     }
 
     boolean isUnserved() {
@@ -79,6 +85,9 @@ final class LagWatch {
         boolean unservedNow = lacksSource && (unserved || looks >= grace);
         Lag far = isKnown(next + FAR, offers) ? Lag.FAR : Lag.NONE;
         change(unservedNow, unservedNow && isCredible ? Lag.UNSERVED : far, next);
+        if (organisation.look(offers)) {
+            onChange.run();
+        }
     }
 
     /** Whether a block is proven to exist, or more than a third of the peers announce it. */

@@ -18,7 +18,7 @@ final class RangeTable {
 
     private final Map<Long, Fetch> fetches = new LinkedHashMap<>();
     private final List<BlockRange> verifying = new ArrayList<>();
-    private final Map<Long, PkiId> closed = BoundedMap.ofLastPut(REMEMBERED);
+    private final Map<Long, Fetch> closed = BoundedMap.ofLastPut(REMEMBERED);
 
     /** Fetches we wait for, those that are overdue included. */
     int size() {
@@ -51,22 +51,31 @@ final class RangeTable {
 
     void remove(Fetch fetch) {
         fetches.remove(fetch.nonce());
-        closed.put(fetch.nonce(), fetch.source().peer());
+        closed.put(fetch.nonce(), fetch);
     }
 
-    /** Whether this peer was asked under this nonce lately and we wait no longer: a request that came twice is answered twice. */
-    boolean wasOf(PkiId peer, long nonce) {
-        return peer.equals(closed.get(nonce));
+    /** Returns the recent fetch from this peer that has timed out or has had a response; null if there is none of this nonce. */
+    @Nullable
+    Fetch closedOf(PkiId peer, long nonce) {
+        Fetch fetch = closed.get(nonce);
+        return fetch != null && fetch.source().peer().equals(peer) ? fetch : null;
     }
 
     /** Ends the waiting for an answer that has come, and for those that its source should have sent before it. */
-    void answered(Fetch fetch) {
-        remove(fetch);
-        for (Fetch older : fetches()) {
-            boolean before = older.source() == fetch.source() && older.sentAt() - fetch.sentAt() < 0;
-            if (before && older.isOverdue()) {
-                remove(older);
-                older.source().lost(older);
+    void answered(Fetch fetch, long now) {
+        boolean earlier = true;
+        for (Fetch other : fetches()) {
+            if (other == fetch) {
+                earlier = false;
+                remove(fetch);
+            } else if (other.source() == fetch.source()) {
+                other.progress(now);
+                if (earlier && other.isOverdue()) {
+                    remove(other);
+                    other.source().lost(other);
+                } else if (earlier) {
+                    other.overtake();
+                }
             }
         }
     }

@@ -18,8 +18,13 @@ final class Sources {
     /** Requests under way to one source; Fabric queues a hundred, of everybody. */
     private static final int IN_FLIGHT = 4;
 
+    /** Two requests keep a link busy that needs this many nanoseconds for them. More would only delay its other messages. */
+    private static final double LONG_BACKLOG = 3e9;
+
     /** A source of another organisation is preferred only if it is this much faster. */
     private static final double FOREIGN = 2;
+
+    private static final int MUCH_FASTER = 4;
 
     /** Ten megabytes a second, for a source that nothing is known of when nothing is known of any. */
     private static final double FIRST_GUESS = 0.01;
@@ -106,14 +111,21 @@ final class Sources {
     }
 
     /** A doubtful or late source has to answer one request before it gets another. */
-    private static boolean mayBeAsked(Source source, long now) {
+    private boolean mayBeAsked(Source source, long now) {
+        if (source.overdue() > 0 && peers.isSending(source.peer())) {
+            return false;
+        }
         boolean doubted = source.score().isDoubtful() || source.overdue() > 0;
         return !source.score().rests(now) && !(doubted && source.requests() > source.overdue());
     }
 
     /** One that was never measured gets one request: whoever is known first would be asked for everything else, by every newcomer. */
     private static boolean hasRoom(Source source, long now) {
-        return source.requests() < (source.isMeasured(now) ? IN_FLIGHT : 1);
+        if (!source.isMeasured(now)) {
+            return source.requests() == 0;
+        }
+        boolean isSlow = source.completion(0, source.bytesPerNano(now, 0)) > LONG_BACKLOG;
+        return source.requests() < (isSlow ? 2 : IN_FLIGHT);
     }
 
     /** Nanoseconds until it will have brought the bytes; each failure and each late answer makes it half as attractive. */
@@ -122,6 +134,23 @@ final class Sources {
         double completion = source.completion(bytes, source.bytesPerNano(now, guess));
         double doubt = 1 << (source.score().failures() + source.overdue());
         return completion * doubt * (offer.candidate().ownOrganisation() ? 1 : FOREIGN);
+    }
+
+    /**
+     * Whether another source should be asked for a range that is arriving slowly. That does not help if our own link is the bottleneck.
+     *
+     * @param mayGuess whether an idle source of unknown speed is worth a try
+     */
+    boolean hasFasterThan(Fetch slow, boolean mayGuess) {
+        long now = scheduler.nanoTime();
+        return offers().stream()
+                .filter(offer -> offer.source() != slow.source()
+                        && offer.has(slow.range().first()))
+                .map(Offer::source)
+                .filter(other -> mayBeAsked(other, now) && !peers.isSending(other.peer()))
+                .anyMatch(other -> other.isMeasured(now)
+                        ? MUCH_FASTER * other.completion(slow.bytes(), other.bytesPerNano(now, 0)) < now - slow.sentAt()
+                        : mayGuess && other.requests() == 0);
     }
 
     /** Whether anybody says to have more than so many blocks. */

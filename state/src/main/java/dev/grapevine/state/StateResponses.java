@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Payload;
@@ -50,52 +49,38 @@ final class StateResponses {
 
     /** Takes an answer; false if this peer was asked nothing with this nonce. */
     boolean handle(PkiId sender, long nonce, List<Payload> payloads) {
-        Fetch fetch = table.of(sender, nonce);
-        if (fetch == null) {
-            boolean late = isLate(sender, nonce);
-            if (late && !payloads.isEmpty()) {
-                takeIfLarge(payloads.get(0));
-            }
-            return late;
-        }
         long now = context.scheduler().nanoTime();
-        table.answered(fetch);
-        take(fetch, payloads, now);
+        long bytes = payloads.stream().mapToLong(each -> each.getData().size()).sum();
+        Fetch fetch = table.of(sender, nonce);
+        if (fetch != null) {
+            table.answered(fetch, now);
+            fetch.source().answered(fetch, payloads.size(), bytes, now);
+            if (payloads.size() <= SHORT) {
+                delay.answeredIn(now - fetch.sentAt());
+            }
+        } else {
+            fetch = table.closedOf(sender, nonce);
+            if (fetch == null) {
+                return false;
+            }
+            // A late response has cost its time on the link, and the next one may be just as late.
+            if (!fetch.acceptsResponse() || payloads.stream().noneMatch(this::isWanted)) {
+                GOSSIP_DROPPED.in(context.meters(), "late-state-response").increment();
+                return true;
+            }
+        }
+        fetch.responded();
+        take(fetch, payloads, bytes, now);
         onProgress.run();
         return true;
     }
 
-    /** Under load an honest source may answer when it is waited for no longer: that is counted, but no refusal. */
-    private boolean isLate(PkiId sender, long nonce) {
-        boolean late = table.wasOf(sender, nonce);
-        if (late) {
-            GOSSIP_DROPPED.in(context.meters(), "late-state-response").increment();
-        }
-        return late;
+    private boolean isWanted(Payload payload) {
+        return blocks.admission.wants(payload.getSeqNum()) && !table.isVerifying(payload.getSeqNum());
     }
 
-    /** A large block may take longer than the timeout every time, so it counts although it is late. Its private data is pulled separately. */
-    private void takeIfLarge(Payload payload) {
-        long number = payload.getSeqNum();
-        if (payload.getData().size() >= LargeArrays.LARGE
-                && number == blocks.buffer.next()
-                && blocks.admission.wants(number)) {
-            blocks.verify(
-                    BlockSource.STATE_TRANSFER,
-                    number,
-                    payload.getData(),
-                    () -> {},
-                    verdict -> verdict.result().accepted().ifPresent(blocks::addTransferred));
-        }
-    }
-
-    private void take(Fetch fetch, List<Payload> payloads, long now) {
-        long bytes = payloads.stream().mapToLong(each -> each.getData().size()).sum();
+    private void take(Fetch fetch, List<Payload> payloads, long bytes, long now) {
         Source source = fetch.source();
-        source.answered(fetch, payloads.size(), bytes, now);
-        if (payloads.size() <= SHORT) {
-            delay.answeredIn(now - fetch.sentAt());
-        }
         if (payloads.isEmpty()) {
             source.score().silent(now);
             return;
@@ -152,10 +137,8 @@ final class StateResponses {
         }
 
         void verify(List<Payload> payloads) {
-            List<Payload> wanted = payloads.stream()
-                    .filter(payload ->
-                            blocks.admission.wants(payload.getSeqNum()) && !table.isVerifying(payload.getSeqNum()))
-                    .toList();
+            List<Payload> wanted =
+                    payloads.stream().filter(StateResponses.this::isWanted).toList();
             if (wanted.isEmpty()) {
                 source.score().delivered();
                 return;

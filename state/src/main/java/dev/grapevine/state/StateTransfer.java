@@ -114,7 +114,12 @@ public final class StateTransfer {
         return lagWatch.isUnserved() && blocks.config.ordererFallback();
     }
 
-    /** Sets who is told when {@link #lag} or {@link #needsOrderer} has changed. */
+    /** Whether this peer is so far behind others of its organisation that it should not lead them. */
+    public boolean isTrailing() {
+        return lagWatch.isTrailing();
+    }
+
+    /** Sets who is told when {@link #lag}, {@link #isTrailing} or {@link #needsOrderer} has changed. */
     public void onLagChange(Runnable listener) {
         lagWatch.onChange(listener);
     }

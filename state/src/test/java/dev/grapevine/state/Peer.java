@@ -48,6 +48,7 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
     });
     Duration slowness = Duration.ZERO;
     boolean honest = true;
+    boolean sending;
 
     /** Number of the first block that it says it has. */
     long first;
@@ -138,6 +139,12 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
         if (to != null) {
             network.carry(this, to, message);
         }
+    }
+
+    @Override
+    public boolean isSending(PkiId peer) {
+        Peer other = network.peers.get(peer);
+        return other != null && other.sending;
     }
 
     @Override

@@ -86,7 +86,7 @@ class RangeTableTest {
 
     private void answer(Fetch fetch, int blocks) {
         int given = Math.min(blocks, fetch.range().length());
-        table.answered(fetch);
+        table.answered(fetch, node.nanoTime());
         fetch.source().answered(fetch, given, given * 10_000L, node.nanoTime());
         if (given > 0) {
             size.seen(given, given * 10_000L);

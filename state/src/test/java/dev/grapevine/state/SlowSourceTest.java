@@ -1,0 +1,58 @@
+package dev.grapevine.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Responses that take longer than their timeout. */
+class SlowSourceTest {
+    private final Network network = new Network(1, Chain.of(8));
+
+    @Test
+    void lateResponsesAreKeptAndThePeerTrailsUntilItIsLevel() {
+        network.peer("source", 8);
+        Peer late = network.peer("late", 1);
+        late.slowness = Duration.ofSeconds(8);
+        network.start();
+
+        network.time.runFor(Duration.ofSeconds(2));
+        assertThat(late.state.isTrailing()).isFalse();
+        network.time.runFor(Duration.ofSeconds(3));
+        assertThat(late.state.isTrailing()).isTrue();
+        assertThat(network.allReach(8, Duration.ofMinutes(2))).isTrue();
+        network.time.runFor(Duration.ofSeconds(2));
+        assertThat(late.state.isTrailing()).isFalse();
+    }
+
+    private Peer trickler() {
+        Peer trickler = network.peer("trickler", 8);
+        trickler.slowness = Duration.ofHours(1);
+        trickler.sending = true;
+        return trickler;
+    }
+
+    @Test
+    void aBusySourceIsAskedAgainOnlyAfterAMinute() {
+        trickler();
+        network.peer("late", 7);
+        network.start();
+
+        network.time.runFor(Duration.ofSeconds(59));
+        assertThat(network.requests).hasSize(1);
+        network.time.runFor(Duration.ofSeconds(10));
+        assertThat(network.requests).hasSize(2);
+    }
+
+    @Test
+    void aSourceThatTricklesLosesItsRangeToAnIdleOne() {
+        trickler();
+        network.peer("late", 7);
+        network.start();
+        network.time.runFor(Duration.ofMillis(500));
+
+        network.peer("quick", 8).announce();
+
+        assertThat(network.allReach(8, Duration.ofSeconds(3))).isTrue();
+    }
+}
