@@ -68,6 +68,11 @@ public final class ChannelRouter implements ChannelDispatch {
         return byName(id.bytes());
     }
 
+    /** Call this when a member may have missed blocks, because it was dead or has restarted. */
+    public void memberReturned(PkiId member) {
+        joined.values().forEach(channel -> channel.memberReturned(member));
+    }
+
     /** Call this when discovery has found a new or revived member. */
     public void memberAppeared() {
         joined.values().forEach(GossipChannel::memberAppeared);

@@ -12,8 +12,12 @@ import dev.grapevine.gossip.GossipNode;
 import dev.grapevine.gossip.pull.PullEngine;
 import dev.grapevine.gossip.pull.PullFrames;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.extension.ActingLeader;
+import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.extension.Handicap;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
@@ -170,6 +174,14 @@ public final class GossipChannel {
         }
     }
 
+    /** Exchanges heights with a returning member ahead of time, so that neither side mistakes itself for level. */
+    void memberReturned(PkiId member) {
+        if (stateInfo.contains(member)) {
+            stateInfoIntake.revived(member);
+            own.tick();
+        }
+    }
+
     public ChannelId id() {
         return id;
     }
@@ -182,6 +194,11 @@ public final class GossipChannel {
     /** Told of every new leadership message of our own organisation's other peers, signature checked. */
     public void onLeadership(Consumer<SignedGossipMessage> receiver) {
         leadership.deliverTo(receiver);
+    }
+
+    /** Sets the receiver for the notices of our organisation's acting leaders. */
+    public void onActingLeader(BiConsumer<PkiId, Handicap> receiver) {
+        leadership.deliverActingLeadersTo(receiver);
     }
 
     /** Told of state requests, state responses and extensions about state whose senders may read the channel. */
@@ -217,6 +234,24 @@ public final class GossipChannel {
     /** Sends a leadership message of ours to every eligible peer of our organisation. */
     public void gossipLeadership(SignedGossipMessage message) {
         node.push(message, null);
+    }
+
+    /** Tells the Grapevine peers of our organisation that this peer leads despite a handicap. */
+    public void announceActingLeader(Handicap handicap) {
+        Extension notice = Extension.newBuilder()
+                .setActingLeader(ActingLeader.newBuilder().setHandicap(handicap))
+                .build();
+        ports.comm()
+                .send(
+                        Extensions.message(notice, id),
+                        view.ownOrganisation().capable().stream()
+                                .map(NetworkMember::remotePeer)
+                                .toList());
+    }
+
+    /** Whether a live member has sent no state info yet. It never will if it has not joined this channel. */
+    public boolean lacksStateInfo() {
+        return view.lacksStateInfo();
     }
 
     /** Sends a message to one member; the message is dropped if discovery knows no address. */

@@ -90,6 +90,11 @@ final class StateInfoIntake {
         }
     }
 
+    /** Reports the state info that is held of a peer, which nobody was told of if it came while that peer counted as dead. */
+    void revived(PkiId peer) {
+        view.peer(peer).ifPresent(listener);
+    }
+
     /** Several peers tell a newcomer the same at almost the same time: one check is enough for all copies. */
     private boolean isBeingChecked(SignedGossipMessage message) {
         return beingChecked.contains(Copy.of(message));

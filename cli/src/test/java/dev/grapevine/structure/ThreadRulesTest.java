@@ -81,7 +81,7 @@ class ThreadRulesTest {
             Only commands and the doctor call it; the parts of a node call signAsync:
                 TokenKey.sign
             They run on a command's thread:
-                CouchDbCheck.get Shadow.run ShadowQuestions.await StandalonePeer.cancelStart StandalonePeer.start
+                CouchDbCheck.get Shadow.run ShadowQuestions.await StandalonePeer.cancelStart StandalonePeer.drain StandalonePeer.start
             They run on the application's thread or one of their own, in a development network:
                 ContractProcess.terminate Outcomes.awaitUnlimited Outcomes.pause
             They run on a control thread or a command's:

@@ -223,6 +223,15 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
+     * Returns the reasons why a load balancer should send no calls to this node: the problems of {@link #health}, and
+     * that a peer is still rejoining its channels, is being drained, or has lost the orderers that its leader reaches.
+     * The future never fails, and completes within seconds.
+     */
+    public final CompletableFuture<List<FailedCheck>> readiness() {
+        return runtime.readiness();
+    }
+
+    /**
      * Returns the problems that only a restart fixes, such as a stuck event loop or a server that accepts no calls. The
      * future never fails, and completes within seconds.
      */

@@ -80,11 +80,12 @@ public final class NodeOperations {
             CompletableFuture<Void> unused = started.thenRun(() -> node.watch(certificate));
         }
         Pages pages = Pages.of(
-                version,
-                node::liveness,
-                node::health,
-                Optional.of(meters).filter(served -> settings.metrics()),
-                logging);
+                        version,
+                        node::liveness,
+                        node::health,
+                        Optional.of(meters).filter(served -> settings.metrics()),
+                        logging)
+                .addCheck("/readyz", node::readiness);
         Endpoint address =
                 Endpoint.parseListening(settings.listenAddress().get()).value();
         return Optional.of(OperationsEndpoint.start(address.toListen(), tls, adjustment.apply(pages)));

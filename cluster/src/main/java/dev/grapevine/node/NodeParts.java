@@ -26,4 +26,15 @@ public interface NodeParts {
     default Supplier<List<FailedCheck>> health() {
         return List::of;
     }
+
+    /** Returns the reasons why a healthy node should get no clients at present. On the loop. */
+    default List<FailedCheck> unreadiness() {
+        return List.of();
+    }
+
+    /** Passes the node's duties to other nodes, because it will stop. On the loop. */
+    default void handOver() {}
+
+    /** Tells other nodes to send no more calls. On the loop. */
+    default void withdraw() {}
 }

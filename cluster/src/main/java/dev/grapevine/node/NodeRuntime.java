@@ -67,6 +67,7 @@ public final class NodeRuntime<P extends NodeParts> {
     private final EventLoop loop;
     private final LoopCalls calls;
     private final Lifecycle life;
+    private final Readiness readiness = new Readiness();
     /** These run whenever there are new parts; on the loop. */
     private final List<Consumer<P>> attached = new ArrayList<>();
 
@@ -256,6 +257,16 @@ public final class NodeRuntime<P extends NodeParts> {
         life.atEnd(step);
     }
 
+    /** Takes the node out of service for good. The future never fails. */
+    public CompletableFuture<Void> drain(Duration delay, Duration timeout) {
+        Running<P> now = ifRunning();
+        if (now == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Drain drain = new Drain(loop, now.parts(), now.server()::isIdleFor, now.server()::refuseNewCalls);
+        return readiness.drain(calls, drain, delay, timeout);
+    }
+
     CompletableFuture<Void> stop() {
         return life.stop();
     }
@@ -330,16 +341,24 @@ public final class NodeRuntime<P extends NodeParts> {
     }
 
     CompletableFuture<List<FailedCheck>> health() {
+        return check(NodeParts::health);
+    }
+
+    CompletableFuture<List<FailedCheck>> readiness() {
+        return check(readiness::checks);
+    }
+
+    private CompletableFuture<List<FailedCheck>> check(Function<NodeParts, Supplier<List<FailedCheck>>> more) {
         Running<P> now = ifRunning();
         return now == null
                 ? CompletableFuture.completedFuture(List.of(NOT_RUNNING))
-                : now.checks().health(invariants.last(), now.parts().health());
+                : now.checks().health(invariants.last(), more.apply(now.parts()));
     }
 
-    /** The faults that only a restart mends. A node that is being started has none. */
+    /** The faults that only a restart mends. A node that is being started or drained has none. */
     CompletableFuture<List<FailedCheck>> liveness() {
         Running<P> now = ifRunning();
-        return now == null
+        return now == null || readiness.isDraining()
                 ? CompletableFuture.completedFuture(life.isStopped() ? List.of(NOT_RUNNING) : List.of())
                 : now.checks().liveness();
     }

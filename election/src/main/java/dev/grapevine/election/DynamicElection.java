@@ -1,6 +1,7 @@
 package dev.grapevine.election;
 
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.extension.Handicap;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
@@ -19,10 +20,13 @@ import org.slf4j.LoggerFactory;
  * length. A lost leader is thus replaced in at most threshold + election duration (15 s) instead of up to 25 s. A peer
  * that notices failures by probes does not wait for the silence, and collects proposals for a tenth of the time. And a peer whose
  * certificate has expired, which others do not hear, neither stands for election nor leads.
+ *
+ * <p>A peer with a {@link Handicap} sends none of Fabric's messages, so it never displaces another peer. If it leads, it is only an acting
+ * leader. A follower relieves it once that follower reaches the ordering service, so the leadership stays put while no peer does.
  */
 final class DynamicElection implements Election {
     /**
-     * Shortest time between two declarations. A leader answers the declaration of a larger PKI-ID at once; without this floor
+     * Shortest time between two declarations. A leader answers proposals and rivals at once; without this floor
      * one peer could make it push to the whole organisation as often as it likes.
      */
     private static final Duration FLOOR = Duration.ofMillis(100);
@@ -37,7 +41,7 @@ final class DynamicElection implements Election {
 
     private Phase phase = Phase.NEW;
     private final Alarm alarm;
-    /** The smallest PKI-ID below ours that has proposed itself since the last declaration we heard. */
+    /** The smallest PKI-ID that beats us and has proposed itself since the last declaration we heard. */
     private @Nullable PkiId betterCandidate;
 
     /** The smallest peer that declared of late, while we follow; none if we follow a better candidate that has not declared yet. */
@@ -52,6 +56,9 @@ final class DynamicElection implements Election {
     private boolean prompt;
 
     private long declaredAt;
+
+    /** The handicap of the acting leader that we follow or are about to relieve. */
+    private Handicap leadersHandicap = Handicap.NONE;
 
     DynamicElection(
             ElectionConfig config,
@@ -84,13 +91,13 @@ final class DynamicElection implements Election {
 
     @Override
     public boolean isLeader() {
-        return phase == Phase.LEADING;
+        return phase == Phase.LEADING || phase == Phase.ACTING;
     }
 
     @Override
     public Optional<PkiId> leader() {
         return switch (phase) {
-            case LEADING -> Optional.of(self);
+            case LEADING, ACTING -> Optional.of(self);
             case FOLLOWING -> Optional.ofNullable(followed).filter(view::has);
             case NEW, SETTLING, PROPOSING, YIELDING, STOPPED -> Optional.empty();
         };
@@ -98,7 +105,7 @@ final class DynamicElection implements Election {
 
     @Override
     public void yieldLeadership() {
-        if (phase == Phase.LEADING) {
+        if (phase == Phase.LEADING || (phase == Phase.ACTING && !view.isValid())) {
             enter(Phase.YIELDING);
         }
     }
@@ -114,14 +121,63 @@ final class DynamicElection implements Election {
         }
         if (message.getIsDeclaration()) {
             onDeclaration(sender);
-        } else {
+        } else if (phase == Phase.LEADING) {
+            answer();
+        } else if (phase != Phase.ACTING) {
             consider(sender);
+        }
+    }
+
+    private void answer() {
+        armAt(declaredAt + FLOOR.toNanos(), () -> enter(Phase.LEADING));
+    }
+
+    @Override
+    public void receiveActing(PkiId leader, Handicap handicap) {
+        if (phase == Phase.NEW || phase == Phase.STOPPED || !view.has(leader)) {
+            return;
+        }
+        boolean outranks = isFitterThan(handicap) || (view.handicap() == handicap && !isBetter(leader));
+        if (isLeader() && outranks) {
+            answer();
+        } else if (leader.equals(followed) || !followsDeclaredLeader()) {
+            followed = leader;
+            leadersHandicap = handicap;
+            if (canRelieve()) {
+                relieve();
+            } else {
+                enter(Phase.FOLLOWING);
+            }
+        }
+    }
+
+    @Override
+    public void reconsider() {
+        if (isLeader() && phase != permitted(Phase.LEADING)) {
+            enter(Phase.LEADING);
+        } else if (phase == Phase.FOLLOWING && canRelieve()) {
+            relieve();
+        }
+    }
+
+    private boolean isFitterThan(Handicap other) {
+        return view.handicap().getNumber() < other.getNumber();
+    }
+
+    private boolean canRelieve() {
+        return isFitterThan(leadersHandicap) && (leadersHandicap == Handicap.STOPPING || view.reachesOrderer());
+    }
+
+    private void relieve() {
+        if (phase != Phase.PROPOSING) {
+            prompt = true;
+            enter(Phase.PROPOSING);
         }
     }
 
     private void consider(PkiId candidate) {
         PkiId best = betterCandidate;
-        if (candidate.compareTo(best == null ? self : best) < 0) {
+        if (best == null ? isBetter(candidate) || view.handicap() != Handicap.NONE : candidate.compareTo(best) < 0) {
             betterCandidate = candidate;
         }
     }
@@ -148,17 +204,23 @@ final class DynamicElection implements Election {
                 followed = leader;
                 followedAt = scheduler.nanoTime();
             }
+            leadersHandicap = Handicap.NONE;
             enter(Phase.FOLLOWING);
         } else {
-            armAt(declaredAt + FLOOR.toNanos(), this::declare);
+            answer();
         }
     }
 
     /** Of two leaders the larger steps down, but may declare once more before it has heard of the smaller. */
     private boolean followsSmallerThan(PkiId leader) {
+        return followed != null && followed.compareTo(leader) < 0 && followsDeclaredLeader();
+    }
+
+    @Override
+    public boolean followsDeclaredLeader() {
         PkiId other = followed;
         return other != null
-                && other.compareTo(leader) < 0
+                && leadersHandicap == Handicap.NONE
                 && view.has(other)
                 && scheduler.nanoTime() - followedAt
                         < config.leaderAliveThreshold().toNanos();
@@ -166,8 +228,7 @@ final class DynamicElection implements Election {
 
     /** The only place where the phase changes; each phase's own work begins here, and sets the next turn before anything else. */
     private void enter(Phase wanted) {
-        boolean stands = wanted == Phase.PROPOSING || wanted == Phase.LEADING;
-        Phase next = stands && !view.isValid() ? Phase.FOLLOWING : wanted;
+        Phase next = permitted(wanted);
         if (next != phase) {
             log.debug("Election phase changed: to={} from={}", next, phase);
         }
@@ -176,7 +237,7 @@ final class DynamicElection implements Election {
             case NEW -> throw new IllegalArgumentException("there is no way back to " + next);
             case SETTLING -> settle(scheduler.nanoTime());
             case PROPOSING -> propose();
-            case LEADING -> declare();
+            case LEADING, ACTING -> declare();
             case FOLLOWING -> follow();
             case YIELDING -> alarm.set(config.yieldPeriod(), () -> enter(Phase.PROPOSING));
             case STOPPED -> {
@@ -185,8 +246,17 @@ final class DynamicElection implements Election {
             }
         }
         if (next != Phase.STOPPED) {
-            report.leads(next == Phase.LEADING);
+            report.leads(isLeader());
+            report.acts(isLeader() ? view.handicap() : Handicap.NONE);
+            view.tryOrderer(isFitterThan(leadersHandicap) && view.isValid());
         }
+    }
+
+    private Phase permitted(Phase wanted) {
+        if ((wanted == Phase.PROPOSING || wanted == Phase.LEADING) && !view.isValid()) {
+            return Phase.FOLLOWING;
+        }
+        return wanted == Phase.LEADING && view.handicap() != Handicap.NONE ? Phase.ACTING : wanted;
     }
 
     private void settle(long since) {
@@ -194,7 +264,7 @@ final class DynamicElection implements Election {
         alarm.set(config.membershipSampleInterval(), () -> {
             boolean graceIsOver =
                     scheduler.nanoTime() - since >= config.startupGracePeriod().toNanos();
-            if (graceIsOver || view.peers().size() == size) {
+            if (graceIsOver || (view.peers().size() == size && !view.isSearching())) {
                 enter(Phase.PROPOSING);
             } else {
                 settle(since);
@@ -206,41 +276,56 @@ final class DynamicElection implements Election {
         followed = null;
         Duration collecting = prompt ? config.promptElectionDuration() : config.leaderElectionDuration();
         prompt = false;
-        alarm.set(collecting, () -> enter(betterCandidate == null ? Phase.LEADING : Phase.FOLLOWING));
+        if (view.handicap() != Handicap.NONE) {
+            // The candidates without a handicap get the time to declare themselves first.
+            alarm.set(collecting.plus(config.promptElectionDuration()), this::conclude);
+            return;
+        }
+        int audience = view.peers().size();
+        alarm.set(collecting, () -> {
+            if (betterCandidate == null && view.peers().size() > audience && view.handicap() == Handicap.NONE) {
+                // The leader may be among the peers that have appeared since the proposal.
+                alarm.set(config.promptElectionDuration(), this::conclude);
+                view.gossip(messages.proposal());
+            } else {
+                conclude();
+            }
+        });
         view.gossip(messages.proposal());
     }
 
+    private void conclude() {
+        boolean mayMissLeader =
+                view.handicap() == Handicap.BEHIND && view.peers().stream().anyMatch(view::isDelayed);
+        enter(betterCandidate == null && !mayMissLeader ? Phase.LEADING : Phase.FOLLOWING);
+    }
+
     private void declare() {
-        alarm.set(config.declarationPeriod(), () -> enter(Phase.LEADING));
+        boolean acting = phase == Phase.ACTING;
+        alarm.set(acting ? config.actingPeriod() : config.declarationPeriod(), () -> enter(Phase.LEADING));
         declaredAt = scheduler.nanoTime();
-        view.gossip(messages.declaration());
+        followed = null;
+        leadersHandicap = Handicap.NONE;
+        if (acting) {
+            view.announceActing(view.handicap());
+        } else {
+            view.gossip(messages.declaration());
+        }
     }
 
     private void follow() {
         awaited = betterCandidate;
         betterCandidate = null;
-        alarm.set(config.leaderAliveThreshold(), () -> enter(Phase.PROPOSING));
+        alarm.set(config.leaderAliveThreshold(), () -> {
+            // A peer that has stopped leading may go on sending, so its declarations are not awaited for ever.
+            boolean delayed = followed != null
+                    && view.isDelayed(followed)
+                    && scheduler.nanoTime() - followedAt < config.yieldPeriod().toNanos();
+            enter(delayed ? Phase.FOLLOWING : Phase.PROPOSING);
+        });
     }
 
     private void armAt(long nanoTime, Runnable task) {
         alarm.set(Duration.ofNanos(Math.max(0, nanoTime - scheduler.nanoTime())), task);
-    }
-
-    /** Where a peer is in the course of elections. */
-    private enum Phase {
-        /** Not started. */
-        NEW,
-        /** Started; waits until the view of the channel has stopped growing, so that not every peer elects itself alone. */
-        SETTLING,
-        /** Has proposed itself and collects the proposals of others. */
-        PROPOSING,
-        /** Leads, and declares so twice in every leader-alive threshold. */
-        LEADING,
-        /** Trusts that another peer leads, until no declaration has come for the leader-alive threshold. */
-        FOLLOWING,
-        /** Has given leadership away and stays out of elections until another leads or the yield period has passed. */
-        YIELDING,
-        /** Stopped for good. */
-        STOPPED
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.election;
 
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.extension.Handicap;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
@@ -30,4 +31,22 @@ public interface ElectionView {
      * not reached directly does not hear of it.
      */
     void gossip(GossipMessage message);
+
+    /** Whether this peer has restarted and is still looking for the members that it knew before. */
+    boolean isSearching();
+
+    /** Whether a peer's messages are waiting behind large ones on a slow link, so that its silence means nothing. */
+    boolean isDelayed(PkiId peer);
+
+    /** This peer's greatest handicap. {@link Election#reconsider} is called when it changes. */
+    Handicap handicap();
+
+    /** Tells the Grapevine peers among {@link #peers()} that this peer leads despite a handicap. */
+    void announceActing(Handicap handicap);
+
+    /** Says whether this peer should connect to the ordering service, to find out whether it can relieve the leader. */
+    void tryOrderer(boolean wanted);
+
+    /** Whether this peer has a working stream from the ordering service. {@link Election#reconsider} is called when it gets one. */
+    boolean reachesOrderer();
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.extension.Handicap;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +47,11 @@ final class Organisation {
         final Election election;
         private boolean alive;
         boolean expired;
+        boolean searching;
+        boolean delayed;
+        boolean orderer = true;
+        boolean trying;
+        Handicap handicap = Handicap.NONE;
 
         Peer(int number, Meters meters) {
             this.number = number;
@@ -88,6 +94,44 @@ final class Organisation {
                 Duration delay = Duration.ofMillis(faults.nextInt(1, 50));
                 to.node.schedule(delay, () -> to.election.receive(message.getLeadershipMsg()));
             });
+        }
+
+        @Override
+        public boolean isSearching() {
+            return searching;
+        }
+
+        @Override
+        public boolean isDelayed(PkiId peer) {
+            return delayed;
+        }
+
+        @Override
+        public Handicap handicap() {
+            return handicap;
+        }
+
+        void set(Handicap now) {
+            handicap = now;
+            election.reconsider();
+        }
+
+        @Override
+        public void announceActing(Handicap said) {
+            reachable()
+                    .filter(to -> faults.nextDouble() >= loss)
+                    .forEach(to -> to.node.schedule(
+                            Duration.ofMillis(faults.nextInt(1, 50)), () -> to.election.receiveActing(id(), said)));
+        }
+
+        @Override
+        public void tryOrderer(boolean wanted) {
+            trying = wanted;
+        }
+
+        @Override
+        public boolean reachesOrderer() {
+            return trying && orderer;
         }
 
         private Stream<Peer> reachable() {

@@ -281,6 +281,19 @@ public final class GossipPeer extends GossipMember {
         return runtime.parts();
     }
 
+    /**
+     * Takes this peer out of service, so that its clients do not notice the {@link #close} that must follow. The peer
+     * fails {@link #readiness}, hands over its leadership, closes its port and finishes its calls. The keys
+     * {@code peer.shutdown.delay} and {@code peer.shutdown.timeout} bound the time. The future never fails.
+     */
+    public CompletableFuture<Void> drain() {
+        try {
+            return runtime.parts().drain();
+        } catch (IllegalStateException notRunning) {
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+
     private <T> CompletableFuture<Optional<T>> inChannel(ChannelId id, Function<JoinedChannel, T> question) {
         return runtime.ask(parts -> parts.member().channel(id).map(question));
     }

@@ -26,6 +26,7 @@ import dev.grapevine.peer.health.HealthWatch;
 import dev.grapevine.peer.health.PeerHealth;
 import dev.grapevine.peer.orderer.GrpcOrdererStreams;
 import dev.grapevine.peer.orderer.OrdererTls;
+import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.replication.PeerSettings;
@@ -35,6 +36,7 @@ import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.ServiceKeys;
 import dev.grapevine.services.ChannelAccess;
 import dev.grapevine.services.admin.LedgerOperations;
 import dev.grapevine.services.admin.LocalAdmin;
@@ -47,6 +49,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -212,6 +215,11 @@ final class PeerParts implements NodeParts {
                 .toList();
     }
 
+    CompletableFuture<Void> drain() {
+        Duration delay = channels.open().names().isEmpty() ? Duration.ZERO : options.get(ServiceKeys.SHUTDOWN_DELAY);
+        return runtime.drain(delay, options.get(ServiceKeys.SHUTDOWN_TIMEOUT));
+    }
+
     PeerPruning pruning() {
         return pruning;
     }
@@ -253,5 +261,28 @@ final class PeerParts implements NodeParts {
         ChannelFaults faults = channels.faults();
         return () -> Stream.concat(verification.faults().stream(), PeerHealth.judge(faults, watch.facts()).stream())
                 .toList();
+    }
+
+    @Override
+    public List<FailedCheck> unreadiness() {
+        Stream<FailedCheck> starting = node.rejoin().waitsFor().stream()
+                .map(what -> new FailedCheck("peer", "is starting: it waits for " + what, "Wait a few seconds."));
+        Stream<FailedCheck> cutOff = node.channels().stream()
+                .filter(JoinedChannel::isCutOffFromOrderers)
+                .map(channel -> new FailedCheck(
+                        "channel " + channel.id(),
+                        "reaches no orderer, although its leader does",
+                        "Look for 'Cannot pull blocks' in the log. Submissions through this peer would fail."));
+        return Stream.concat(starting, cutOff).toList();
+    }
+
+    @Override
+    public void handOver() {
+        node.handOver();
+    }
+
+    @Override
+    public void withdraw() {
+        node.withdrawChaincodes();
     }
 }

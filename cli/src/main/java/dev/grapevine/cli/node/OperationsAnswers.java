@@ -60,11 +60,10 @@ record OperationsAnswers(String health, String metrics, String network) {
     List<Finding> findings() throws IOException {
         List<Finding> findings = new ArrayList<>();
         for (JsonNode check : new ObjectMapper().readTree(health).path("failed_checks")) {
-            findings.add(Finding.wrong(
-                    check.path("component").asText() + " "
-                            + check.path("reason").asText(),
-                    "",
-                    ""));
+            String text = check.path("component").asText() + " "
+                    + check.path("reason").asText();
+            findings.add(
+                    text.startsWith("peer is starting") ? Finding.note(text, "", "") : Finding.wrong(text, "", ""));
         }
         for (JsonNode channel : new ObjectMapper().readTree(network).path("channels")) {
             if (!channel.path("heap_need").asText().isEmpty()) {

@@ -13,6 +13,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -21,10 +22,17 @@ import java.util.stream.Stream;
 public final class GossipServer {
     private static final long PATIENCE_SECONDS = 2;
 
-    private final Server server;
+    /** After a drain only streams are left, and the last messages to other peers need no longer than this. */
+    private static final long DRAINED_MILLIS = 500;
 
-    private GossipServer(Server server) {
+    private final Server server;
+    private final OpenCalls calls;
+    private final InetSocketAddress address;
+
+    private GossipServer(Server server, OpenCalls calls) {
         this.server = server;
+        this.calls = calls;
+        this.address = (InetSocketAddress) server.getListenSockets().get(0);
     }
 
     /**
@@ -52,8 +60,10 @@ public final class GossipServer {
                 Stream.concat(Stream.of(transport.service()), services.stream()).toList();
         builder.addServices(all);
         new ServerMetrics(all, meters).addTo(builder);
+        OpenCalls calls = new OpenCalls(services);
+        builder.addStreamTracerFactory(calls);
         try {
-            return new GossipServer(builder.build().start());
+            return new GossipServer(builder.build().start(), calls);
         } catch (IOException e) {
             throw ListenFailure.of(address, "peer.listenAddress", e);
         }
@@ -70,18 +80,29 @@ public final class GossipServer {
     }
 
     public InetSocketAddress address() {
-        return (InetSocketAddress) server.getListenSockets().get(0);
+        return address;
     }
 
     public int port() {
-        return server.getPort();
+        return address.getPort();
+    }
+
+    /** Whether no unary call of a client has been in flight for so long. */
+    public boolean isIdleFor(Duration pause) {
+        return calls.isIdleFor(pause);
+    }
+
+    /** Closes the port and asks clients to reconnect (HTTP/2's GOAWAY). Calls and streams that have begun go on. */
+    public void refuseNewCalls() {
+        server.shutdown();
     }
 
     /** Takes no calls any more; those under way have a moment to end. */
     public void stop() {
+        long patience = server.isShutdown() ? DRAINED_MILLIS : TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS);
         server.shutdown();
         try {
-            if (!server.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!server.awaitTermination(patience, TimeUnit.MILLISECONDS)) {
                 server.shutdownNow();
                 server.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS);
             }

@@ -44,6 +44,7 @@ public final class SimulatedPeer {
     private final SimulatedMeters meters = new SimulatedMeters();
     private PeerSettings settings;
     private IncarnationStore incarnations = IncarnationStore.inMemory();
+    private MembershipSnapshotStore members = MembershipSnapshotStore.NONE;
     private Machine machine = Machine.PERFECT;
     private @Nullable Behaviour behaviour;
     private @Nullable Surroundings surroundings;
@@ -88,6 +89,11 @@ public final class SimulatedPeer {
     /** Changes what it stands on, from its next start on. */
     void standOn(Surroundings changed) {
         surroundings = changed;
+    }
+
+    /** Gives it a store for the members that it knows, from its next start on. */
+    public void rememberMembersIn(MembershipSnapshotStore store) {
+        members = store;
     }
 
     public boolean isByzantine() {
@@ -147,7 +153,7 @@ public final class SimulatedPeer {
                         identity,
                         trust.crypto(),
                         incarnations,
-                        MembershipSnapshotStore.NONE,
+                        members,
                         network.messages(this),
                         MemoryBudget.AMPLE,
                         meters),
@@ -290,15 +296,15 @@ public final class SimulatedPeer {
         return identity;
     }
 
-    PeerNode node() {
+    public PeerNode node() {
         return alive().node();
     }
 
-    VirtualTime.Node loop() {
+    public VirtualTime.Node loop() {
         return alive().loop();
     }
 
-    Optional<JoinedChannel> channel() {
+    public Optional<JoinedChannel> channel() {
         return alive().node().channel(network.channel());
     }
 }

@@ -18,8 +18,7 @@ class MixedLeadershipTest {
     private static final Duration ANOTHER_LEADS = Duration.ofSeconds(5);
 
     static LongStream seeds() {
-        long first = Long.getLong("seeds.from", 1);
-        return LongStream.range(first, first + Long.getLong("seeds", 6));
+        return Scenario.seeds(6);
     }
 
     /** Half of the peers speak the extensions; chance decides who leads first. */
@@ -44,6 +43,8 @@ class MixedLeadershipTest {
     @MethodSource("seeds")
     void aLeaderThatHasFallenSilentIsReplaced(long seed) {
         Scenario scenario = mixed(seed);
+        // The followers watch a leader only once its first declaration has reached them.
+        scenario.network().run(Duration.ofSeconds(1));
         SimulatedPeer silent = scenario.leader(ORG1);
 
         scenario.network().partition(List.of(silent));

@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
 /** The common part of the scenarios: a network that is up, and waiting for things with a limit. */
-final class Scenario {
-    static final MspId ORG1 = new MspId("Org1MSP");
+public final class Scenario {
+    public static final MspId ORG1 = new MspId("Org1MSP");
     static final MspId ORG2 = new MspId("Org2MSP");
 
     /** Fabric's bound for noticing a silent peer: the expiration time-out, one check of it, one heartbeat's way. */
@@ -30,15 +32,36 @@ final class Scenario {
     }
 
     /** One organisation, whose peers know each other and have a leader. */
-    static Scenario running(long seed, int peers) {
+    public static Scenario running(long seed, int peers) {
         return running(seed, peers, UnaryOperator.identity());
     }
 
-    static Scenario running(long seed, int peers, UnaryOperator<PeerSettings> adjust) {
+    public static Scenario running(long seed, int peers, UnaryOperator<PeerSettings> adjust) {
         Scenario scenario = new Scenario(new ModelledNetwork(seed, ORG1));
         scenario.network.addPeers(ORG1, peers, adjust);
         scenario.settles();
         return scenario;
+    }
+
+    /** One organisation that is up on these links. */
+    public static Scenario runningOn(long seed, int peers, NetworkConditions links) {
+        Scenario scenario = new Scenario(new ModelledNetwork(seed, links, List.of(ORG1), 1));
+        scenario.network.addPeers(ORG1, peers);
+        scenario.settles();
+        return scenario;
+    }
+
+    /** Returns the seeds of a test. {@code -Dseeds=1000} asks for more, and {@code -Dseeds.from=1001} for others. */
+    public static LongStream seeds(long usually) {
+        long first = Long.getLong("seeds.from", 1);
+        return LongStream.range(first, first + Long.getLong("seeds", usually));
+    }
+
+    /** Lets time pass, and checks after every event that this peer alone leads. */
+    public void keepsLeader(SimulatedPeer leader, Duration time) {
+        assertThat(network.runUntil(() -> !network.leaders().equals(List.of(leader)), time))
+                .as("a change of the leader %s; %s", leader.address(), describe())
+                .isFalse();
     }
 
     /** One organisation, whose peers have only just started and stand on what a test gives them. */
@@ -61,7 +84,7 @@ final class Scenario {
     }
 
     /** Organisations of so many peers each, which have only just started. */
-    static Scenario starting(long seed, int peers, MspId... organisations) {
+    public static Scenario starting(long seed, int peers, MspId... organisations) {
         Scenario scenario = new Scenario(new ModelledNetwork(seed, organisations));
         for (MspId organisation : organisations) {
             scenario.network.addPeers(organisation, peers);
@@ -69,23 +92,27 @@ final class Scenario {
         return scenario;
     }
 
-    SimulatedNetwork network() {
+    public SimulatedNetwork network() {
         return network;
     }
 
-    List<SimulatedPeer> peers() {
+    public List<SimulatedPeer> peers() {
         return network.peers();
     }
 
-    SimulatedPeer peer(int number) {
+    public SimulatedPeer peer(int number) {
         return network.peers().get(number);
     }
 
-    void order(int blocks) {
+    public void order(int blocks) {
         modelled.order(blocks, 500);
     }
 
-    void order(ByteString content) {
+    public void orderOfSize(int blocks, int bytes) {
+        modelled.order(blocks, bytes);
+    }
+
+    public void order(ByteString content) {
         modelled.order(content);
     }
 
@@ -93,31 +120,35 @@ final class Scenario {
         modelled.orderConfiguration();
     }
 
+    public void refuseAtOrderers(SimulatedPeer peer) {
+        network.ordering().refuse(peer.address());
+    }
+
     void revoke(SimulatedPeer peer) {
         modelled.revoke(peer);
     }
 
     /** Orders blocks one at a time, as load goes on. */
-    void order(int blocks, Duration pause) {
+    public void order(int blocks, Duration pause) {
         for (int number = 0; number < blocks; number++) {
             order(1);
             network.run(pause);
         }
     }
 
-    SimulatedPeer leader(MspId organisation) {
+    public SimulatedPeer leader(MspId organisation) {
         List<SimulatedPeer> leaders = network.leaders(organisation);
         assertThat(leaders).as("leaders of " + organisation).hasSize(1);
         return leaders.get(0);
     }
 
     /** Waits until everybody sees everybody and each organisation has exactly one leader. */
-    void settles() {
+    public void settles() {
         within(Duration.ofSeconds(150), "full membership", network::isComplete);
         within(Duration.ofSeconds(60), "one leader in each organisation", this::oneLeaderEach);
     }
 
-    boolean oneLeaderEach() {
+    public boolean oneLeaderEach() {
         return network.running().stream()
                 .map(SimulatedPeer::organisation)
                 .distinct()
@@ -125,11 +156,11 @@ final class Scenario {
     }
 
     /** Waits until everybody has all blocks. That they are the ordered ones is checked at every commit. */
-    void allBlocksArriveWithin(Duration limit) {
+    public void allBlocksArriveWithin(Duration limit) {
         within(limit, "everybody has every block", network::allHaveEverything);
     }
 
-    void within(Duration limit, String what, BooleanSupplier condition) {
+    public void within(Duration limit, String what, BooleanSupplier condition) {
         assertThat(network.runUntil(condition, limit))
                 .as("%s within %s of virtual time; %s", what, limit, describe())
                 .isTrue();

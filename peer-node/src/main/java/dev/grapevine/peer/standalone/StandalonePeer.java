@@ -224,6 +224,7 @@ public final class StandalonePeer implements AutoCloseable {
             return;
         }
         LOG.info("Found new certificates; restarting the peer with them");
+        drain();
         if (probes == Probes.FABRIC) {
             // Stopping chaincode can take longer than a liveness probe tolerates a closed endpoint.
             peer.close();
@@ -264,6 +265,10 @@ public final class StandalonePeer implements AutoCloseable {
         }
     }
 
+    private void drain() {
+        peer.drain().join();
+    }
+
     private void stop() {
         operations.ifPresent(OperationsEndpoint::close);
         operations = Optional.empty();
@@ -273,6 +278,7 @@ public final class StandalonePeer implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        drain();
         stop();
     }
 }

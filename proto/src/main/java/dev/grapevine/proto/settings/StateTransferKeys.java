@@ -15,8 +15,9 @@ public final class StateTransferKeys {
     public static final Key<Duration> CHECK_INTERVAL =
             SECTION.duration("peer.gossip.state.checkInterval", "10s").same("Interval of periodic state transfer.");
 
-    public static final Key<Duration> RESPONSE_TIMEOUT =
-            SECTION.duration("peer.gossip.state.responseTimeout", "3s").same("Timeout of a state request.");
+    public static final Key<Duration> RESPONSE_TIMEOUT = SECTION.duration("peer.gossip.state.responseTimeout", "3s")
+            .different("Timeout of a state request. It is extended while the response is arriving, and a late"
+                    + " response is still used.");
 
     public static final Key<Integer> BATCH_SIZE = SECTION.count("peer.gossip.state.batchSize", 10)
             .atMost(1000)

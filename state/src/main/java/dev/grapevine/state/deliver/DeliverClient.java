@@ -51,6 +51,7 @@ public final class DeliverClient {
     private final OrdererChoice choice = new OrdererChoice();
     private final HeaderStreams witnesses;
     private final CensorshipMonitor censorship;
+    private final OrdererReach reach;
 
     private boolean running;
     private String kind = "";
@@ -92,6 +93,7 @@ public final class DeliverClient {
         this.backoff = new FailureStreak(config);
         this.censorship = new CensorshipMonitor(context.scheduler(), config, metrics, this::onLate);
         this.witnesses = new HeaderStreams(context, choice, this::readHeaders);
+        this.reach = new OrdererReach(context.scheduler(), config.connTimeout());
         this.next = new Alarm(context.scheduler());
         this.watch = new PeriodicTasks(context.scheduler());
     }
@@ -130,9 +132,14 @@ public final class DeliverClient {
     public void stop() {
         running = false;
         watch.stop();
+        reach.stopped();
         next.cancel();
         disconnect();
         witnesses.stop();
+    }
+
+    public OrdererReach reach() {
+        return reach;
     }
 
     public boolean isRunning() {
@@ -198,6 +205,7 @@ public final class DeliverClient {
         ByteString previousHash = follows == next ? lastHash : ByteString.EMPTY;
         log.debug("Requesting blocks: orderer={} channel={} from={}", endpoint, channel, next);
         metrics.streaming(true);
+        reach.opened();
         session = new BlockStream(
                 channel,
                 context,
@@ -261,6 +269,7 @@ public final class DeliverClient {
         refusedSince = null;
         refusals = 0;
         choice.hasServed();
+        reach.served();
         metrics.passed();
     }
 
@@ -277,6 +286,7 @@ public final class DeliverClient {
     }
 
     private void retryAfter(Failure failure) {
+        reach.failed();
         metrics.failed(failure.why().reason());
         Duration wait = backoff.afterFailure(context.scheduler().random());
         boolean isRefusal = failure.kind() == Failure.Kind.REFUSAL;

@@ -1,7 +1,6 @@
 package dev.grapevine.peer.health;
 
 import java.time.Duration;
-import java.util.List;
 
 /**
  * How a channel keeps up with the others of its network. Time is counted in looks at regular intervals, so that a peer which was
@@ -47,17 +46,5 @@ public record ChannelProgress(long height, long known, int still, long goal, lon
     /** Whether blocks are added, but for ten minutes not as fast as there are new ones. */
     boolean fallsBehind() {
         return pursued >= 10 * LOOKS_A_MINUTE && Long.compareUnsigned(known - height, distance) >= 0;
-    }
-
-    /**
-     * How many blocks exist, if the others say to have so many. The result is a height that more than a third of the peers have reached, so a few
-     * that exaggerate raise no alarm.
-     */
-    static long credible(List<Long> heights) {
-        return heights.stream()
-                .sorted((one, other) -> Long.compareUnsigned(other, one))
-                .skip(heights.size() / 3)
-                .findFirst()
-                .orElse(0L);
     }
 }

@@ -5,6 +5,7 @@ import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.Heights;
 import dev.grapevine.state.Lag;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public final class HealthWatch {
 
     /** How many blocks of a channel exist, by proof or because enough others say so. */
     private static long known(JoinedChannel channel) {
-        long announced = ChannelProgress.credible(
+        long announced = Heights.credible(
                 channel.peers().stream().map(ChannelPeer::ledgerHeight).toList());
         return Long.compareUnsigned(announced, channel.provenEnd()) > 0 ? announced : channel.provenEnd();
     }

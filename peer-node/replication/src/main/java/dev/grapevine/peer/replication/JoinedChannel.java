@@ -3,7 +3,6 @@ package dev.grapevine.peer.replication;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.comm.ReceivedMessage;
-import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.Election;
@@ -12,14 +11,13 @@ import dev.grapevine.node.MemberPorts;
 import dev.grapevine.peer.agreement.AgreementPorts;
 import dev.grapevine.peer.agreement.AgreementWatch;
 import dev.grapevine.peer.agreement.DisagreementFile;
+import dev.grapevine.peer.agreement.LevelPeers;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.RemoteKey;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.SigningQueue;
 import dev.grapevine.state.BlockAttachments;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.BlockSource;
@@ -31,7 +29,6 @@ import dev.grapevine.state.StateContext;
 import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.DeliverClient;
 import dev.grapevine.state.deliver.OrderingNodes;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +56,7 @@ public final class JoinedChannel {
     private final Optional<PrivateDataWiring> privateData;
     private final AgreementWatch agreement;
     private final DeliverClient deliver;
+    private final Candidacy candidacy;
     private final Election election;
     private final LeaderWatch leaderWatch;
     private final Map<Long, BlockOrigin> origins = BoundedMap.ofLastPut(ORIGINS);
@@ -67,7 +65,7 @@ public final class JoinedChannel {
     private final Listeners<VerifiedBlock> commits = new Listeners<>();
     private final Listeners<ChannelSettings> configurations = new Listeners<>();
     private final Listeners<Lag> lags = new Listeners<>();
-    private boolean leads;
+    private boolean withdrawn;
     private boolean left;
 
     JoinedChannel(
@@ -91,14 +89,8 @@ public final class JoinedChannel {
                 peer.gossip().ports().rejections());
         this.blocks = new BlockPipeline(context, peer.settings().state(), ledger, configuration);
         this.gossip = peer.channelRouter().join(id, opened.joinMessage(), incarnation, blocks);
-        ChannelNeighbours neighbours = new ChannelNeighbours(
-                gossip,
-                ports.self().mspId(),
-                new SigningQueue(ports.scheduler(), ports.self()),
-                peer.discovery().noticesFailures(),
-                () -> !blocks.isHalted()
-                        && isValid(peer.identities(), ports.self().pkiId())
-                        && ports.self().remoteKey().flatMap(RemoteKey::outage).isEmpty());
+        ChannelNeighbours neighbours =
+                new ChannelNeighbours(gossip, peer.comm(), ports.self().mspId());
         this.privateData =
                 Optional.ofNullable(privateLedger).map(stored -> PrivateDataWiring.of(peer, stored, gossip, blocks));
         this.state = new StateTransfer(
@@ -106,6 +98,8 @@ public final class JoinedChannel {
                 neighbours,
                 privateData.<BlockAttachments>map(wiring -> wiring).orElse(BlockAttachments.NONE),
                 !peer.settings().election().orgLeader());
+        LevelPeers level =
+                new LevelPeers(scheduler::nanoTime, peer.settings().gossip().publishStateInfoInterval());
         this.agreement = new AgreementWatch(
                 new AgreementPorts(
                         id,
@@ -115,7 +109,7 @@ public final class JoinedChannel {
                         ports.meters(),
                         ledger,
                         () -> settings().organisations().keySet(),
-                        gossip::peers,
+                        () -> level.among(gossip.peers(), ledger.height()),
                         gossip::send),
                 disagreements,
                 peer.settings().gossip().publishStateInfoInterval());
@@ -130,26 +124,19 @@ public final class JoinedChannel {
                         ledger,
                         peer.settings().deliver().blockGossipEnabled() ? this::gossipIfLeader : block -> {}),
                 this::yieldLeadership);
+        this.candidacy = new Candidacy(peer, gossip, blocks, state, deliver);
         this.election = Election.of(
                 peer.settings().election(),
                 id,
                 ports.self().pkiId(),
                 incarnation,
-                neighbours.electors(),
+                candidacy,
                 this::leadershipChanged,
                 ports.scheduler(),
                 ports.meters());
         this.leaderWatch =
                 new LeaderWatch(peer.discovery(), ports.scheduler(), election::leader, gossip::ownOrganisation);
         connect(peer);
-    }
-
-    private boolean isValid(IdentityStore identities, PkiId self) {
-        Instant now = scheduler.wallTime();
-        return identities
-                .get(self, now)
-                .filter(identity -> !identity.notAfter().isBefore(now))
-                .isPresent();
     }
 
     private OrderingNodes orderingNodes() {
@@ -163,15 +150,22 @@ public final class JoinedChannel {
         gossip.onStateMessage(this::onStateMessage);
         gossip.onStateInfo(neighbour -> state.heightAnnounced(neighbour.ledgerHeight()));
         gossip.onLeadership(message -> election.receive(message.message().getLeadershipMsg()));
+        gossip.onActingLeader(election::receiveActing);
+        deliver.reach().onChange(this::reconsider);
         blocks.onVerified(this::verified);
         blocks.onCommit(block -> gossip.updateLedgerHeight(ledger.height()));
         blocks.onCommit(block -> deliver.exists(block.number()));
         blocks.onCommit(commits::tell);
+        blocks.onCommit(block -> {
+            if (election.followsDeclaredLeader()) {
+                candidacy.suppliedByLeader();
+            }
+        });
         blocks.onLost(this::fetchAgain);
         blocks.onHalt(this::halted);
         state.onStranded(this::fetchAgain);
         state.onLagChange(() -> {
-            adjustDelivery();
+            reconsider();
             lags.tell(state.lag());
         });
         configuration.onApplied(JoinedChannel::logOrganisations);
@@ -241,7 +235,7 @@ public final class JoinedChannel {
         agreement.stop();
         leaderWatch.stop();
         election.stop();
-        deliver.stop();
+        candidacy.stop();
         blocks.stop();
         state.stop();
         privateData().ifPresent(PrivateDataExchange::stop);
@@ -268,22 +262,29 @@ public final class JoinedChannel {
         if (left) {
             return;
         }
-        this.leads = leads;
-        adjustDelivery();
+        candidacy.leads(leads);
         scheduler.attempt(() -> leadership.tell(leads));
     }
 
-    private void adjustDelivery() {
-        if (blocks.isHalted() || (!leads && !state.needsOrderer())) {
-            deliver.stop();
-        } else if (!deliver.isRunning()) {
-            deliver.start();
-        }
+    /** Reacts to a change in this peer's ability to lead. */
+    void reconsider() {
+        election.reconsider();
+        candidacy.adjustDelivery();
+    }
+
+    /** Announces no chaincodes from now on. */
+    void withdrawChaincodes() {
+        updateChaincodes(List.of());
+        withdrawn = true;
+    }
+
+    boolean lacksStateInfo() {
+        return gossip.lacksStateInfo();
     }
 
     /** A follower pulls old blocks for itself alone. */
     private void gossipIfLeader(VerifiedBlock block) {
-        if (leads) {
+        if (election.isLeader()) {
             gossip.gossip(block);
         }
     }
@@ -366,6 +367,11 @@ public final class JoinedChannel {
         return election.isLeader();
     }
 
+    /** Whether this peer has lost the ordering service while its leader has not, so that clients had better submit elsewhere. */
+    public boolean isCutOffFromOrderers() {
+        return candidacy.isBypassed() && election.followsDeclaredLeader();
+    }
+
     /** The leader of our organisation here, as far as we know. */
     public Optional<PkiId> leader() {
         return election.leader();
@@ -428,7 +434,9 @@ public final class JoinedChannel {
 
     /** Says which committed chaincodes are installed here. */
     public void updateChaincodes(List<Chaincode> chaincodes) {
-        gossip.updateChaincodes(chaincodes);
+        if (!withdrawn) {
+            gossip.updateChaincodes(chaincodes);
+        }
     }
 
     /** Told of every block that gossip has brought and verified, in the order in which they come. */

@@ -28,7 +28,9 @@ public final class PeerNode extends Member {
     private final ChannelTlsRoots tlsRoots;
     private final SharedBytes waiting;
     private final Map<ChannelId, JoinedChannel> channels = new TreeMap<>();
+    private final Rejoin rejoin;
     private boolean running;
+    private boolean handingOver;
 
     /**
      * Builds a peer that does nothing before {@link #start}.
@@ -39,6 +41,7 @@ public final class PeerNode extends Member {
         super(ports.member(), settings.member());
         this.ports = ports;
         this.settings = settings;
+        this.rejoin = new Rejoin(this, ports.member().scheduler());
         this.waiting = new SharedBytes(ports.member().memory());
         this.tlsRoots = new ChannelTlsRoots(ports.channelTlsRoots());
         this.blocks = new BlockVerification(
@@ -52,6 +55,7 @@ public final class PeerNode extends Member {
             @Override
             public void joined(NetworkMember member) {
                 channelRouter.memberAppeared();
+                channelRouter.memberReturned(member.pkiId());
             }
 
             @Override
@@ -62,6 +66,7 @@ public final class PeerNode extends Member {
 
             @Override
             public void restarted(NetworkMember member) {
+                channelRouter.memberReturned(member.pkiId());
                 channels().forEach(channel -> channel.lost(member.pkiId()));
             }
 
@@ -117,6 +122,27 @@ public final class PeerNode extends Member {
         running = true;
         channels().forEach(channel -> ports.member().scheduler().attempt(() -> begin(channel)));
         super.start();
+        rejoin.start();
+    }
+
+    /** The progress of this peer's return to its channels after the start. */
+    public Rejoin rejoin() {
+        return rejoin;
+    }
+
+    /** Asks other peers to take over the leadership, because this peer will stop. It keeps leading until one does. */
+    public void handOver() {
+        handingOver = true;
+        channels().forEach(JoinedChannel::reconsider);
+    }
+
+    boolean isHandingOver() {
+        return handingOver;
+    }
+
+    /** Stops announcing chaincodes, so that gateways and service discovery choose other endorsers, also on Go peers. */
+    public void withdrawChaincodes() {
+        channels().forEach(JoinedChannel::withdrawChaincodes);
     }
 
     private void begin(JoinedChannel channel) {
@@ -127,6 +153,7 @@ public final class PeerNode extends Member {
     /** Ends everything; the ledgers stay open for whoever opened them. */
     @Override
     public void stop() {
+        rejoin.stop();
         channels.values().forEach(JoinedChannel::stop);
         channelRouter.stop();
         super.stop();

@@ -2,6 +2,7 @@ package dev.grapevine.peer.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.state.Heights;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -76,12 +77,12 @@ class ChannelProgressTest {
 
     @Test
     void believesWhatMoreThanAThirdOfTheOthersHave() {
-        assertThat(ChannelProgress.credible(List.of())).isZero();
-        assertThat(ChannelProgress.credible(List.of(7L))).isEqualTo(7);
-        assertThat(ChannelProgress.credible(List.of(7L, 5L))).isEqualTo(7);
-        assertThat(ChannelProgress.credible(List.of(5L, -1L, 5L)))
+        assertThat(Heights.credible(List.of())).isZero();
+        assertThat(Heights.credible(List.of(7L))).isEqualTo(7);
+        assertThat(Heights.credible(List.of(7L, 5L))).isEqualTo(7);
+        assertThat(Heights.credible(List.of(5L, -1L, 5L)))
                 .as("one of three exaggerates")
                 .isEqualTo(5);
-        assertThat(ChannelProgress.credible(List.of(5L, 9L, 7L, 9L, -1L, 5L))).isEqualTo(9);
+        assertThat(Heights.credible(List.of(5L, 9L, 7L, 9L, -1L, 5L))).isEqualTo(9);
     }
 }

@@ -1,0 +1,46 @@
+package dev.grapevine.node;
+
+import dev.grapevine.node.operations.FailedCheck;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Knows whether a node is leaving service, and whether a load balancer is watching. Safe from any thread. */
+final class Readiness {
+    private static final long WATCHED_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final FailedCheck STOPPING =
+            new FailedCheck("peer", "is stopping", "Send new calls to another peer.");
+
+    private volatile long askedAt = System.nanoTime() - WATCHED_NANOS;
+    private volatile @Nullable CompletableFuture<Void> drained;
+
+    /** Notes a request for the readiness, and returns its checks, which are to be run on the loop. */
+    Supplier<List<FailedCheck>> checks(NodeParts parts) {
+        askedAt = System.nanoTime();
+        Supplier<List<FailedCheck>> health = parts.health();
+        return () -> Stream.concat(
+                        health.get().stream(), isDraining() ? Stream.of(STOPPING) : parts.unreadiness().stream())
+                .toList();
+    }
+
+    boolean isDraining() {
+        return drained != null;
+    }
+
+    /** Starts the drain unless one has been started. The delay is skipped if nobody would notice that the node is not ready. */
+    synchronized CompletableFuture<Void> drain(LoopCalls loop, Drain drain, Duration delay, Duration timeout) {
+        CompletableFuture<Void> result = drained;
+        if (result == null) {
+            Duration needed = System.nanoTime() - askedAt < WATCHED_NANOS ? delay : Duration.ZERO;
+            result = loop.<Void>begin(done -> drain.start(needed, timeout, () -> done.complete(null)))
+                    .orTimeout(needed.plus(timeout).plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS)
+                    .exceptionally(stoppedOrStuck -> null);
+            drained = result;
+        }
+        return result.copy();
+    }
+}

@@ -1,0 +1,104 @@
+package dev.grapevine.simulation.availability;
+
+import static dev.grapevine.simulation.Scenario.ORG1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.discovery.MembershipSnapshotStore;
+import dev.grapevine.simulation.Scenario;
+import dev.grapevine.simulation.SimulatedPeer;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Peers stop and return one after the other while blocks are ordered. */
+class RollingRestartTest {
+    static LongStream seeds() {
+        return Scenario.seeds(3);
+    }
+
+    private static Scenario remembering(long seed, int peers) {
+        Scenario scenario = Scenario.starting(seed, 0, ORG1);
+        for (int number = 0; number < peers; number++) {
+            SimulatedPeer peer = scenario.network().addPeer(ORG1, number, settings -> settings);
+            peer.rememberMembersIn(new Members());
+            peer.start();
+        }
+        scenario.settles();
+        scenario.network().run(Duration.ofSeconds(12));
+        return scenario;
+    }
+
+    private static boolean isReady(SimulatedPeer peer) {
+        return peer.node().rejoin().waitsFor().isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void blocksNeverPauseAndAReadyPeerKnowsEverybody(long seed) {
+        Scenario scenario = remembering(seed, 4);
+        for (SimulatedPeer peer : scenario.peers()) {
+            peer.loop().execute(peer.node()::handOver);
+            for (int block = 0; block < 5; block++) {
+                scenario.order(1, Duration.ofMillis(200));
+                assertThat(scenario.network().allHaveEverything()).isTrue();
+            }
+            SimulatedPeer leader = scenario.leader(ORG1);
+            assertThat(leader).isNotSameAs(peer);
+            peer.leave();
+            scenario.order(5, Duration.ofMillis(200));
+            assertThat(scenario.network().allHaveEverything()).isTrue();
+
+            peer.start();
+            scenario.within(Duration.ofSeconds(3), "readiness", () -> isReady(peer));
+
+            assertThat(scenario.network().isComplete()).isTrue();
+            assertThat(peer.height()).isEqualTo(scenario.network().ordered());
+            scenario.keepsLeader(leader, Duration.ofSeconds(20));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aPeerWhoseMembersAreGoneBecomesReadyAndLeads(long seed) {
+        Scenario scenario = remembering(seed, 3);
+        scenario.peer(0).crash();
+        scenario.peer(1).crash();
+        scenario.peer(2).crash();
+
+        scenario.peer(1).start();
+
+        scenario.within(Duration.ofSeconds(2), "readiness", () -> isReady(scenario.peer(1)));
+        scenario.within(Duration.ofSeconds(7), "a leader", scenario::oneLeaderEach);
+    }
+
+    @Test
+    void theWaitEndsAlthoughAMemberRespondsToNothingButPings() {
+        Scenario scenario = remembering(1, 2);
+        scenario.peer(1).crash();
+        scenario.network().lose(1);
+
+        scenario.peer(1).start();
+        scenario.network().run(Duration.ofSeconds(14));
+
+        assertThat(scenario.peer(1).node().rejoin().waitsFor()).contains("the members of its channels");
+        assertThat(scenario.peer(1).isLeader()).isFalse();
+        scenario.within(Duration.ofSeconds(2), "readiness", () -> isReady(scenario.peer(1)));
+    }
+
+    private static final class Members implements MembershipSnapshotStore {
+        private List<MembershipSnapshotStore.SavedMember> saved = List.of();
+
+        @Override
+        public List<MembershipSnapshotStore.SavedMember> load() {
+            return saved;
+        }
+
+        @Override
+        public void save(List<MembershipSnapshotStore.SavedMember> members) {
+            saved = members;
+        }
+    }
+}

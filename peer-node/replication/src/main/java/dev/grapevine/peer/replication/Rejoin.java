@@ -1,0 +1,126 @@
+package dev.grapevine.peer.replication;
+
+import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.discovery.Discovery;
+import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.Heights;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows a peer from its start until it can serve clients: it has found the members that it knew before, knows their channels and
+ * chaincodes, and has the blocks that it has missed. The wait is bounded, because members may be gone and a catch-up may take hours.
+ * On the loop only.
+ */
+public final class Rejoin {
+    private static final Duration PERIOD = Duration.ofMillis(250);
+    private static final int MOST_LOOKS = 60;
+
+    /** The view must be unchanged for so many looks, in which the other peers also learn about this one. */
+    private static final int STABLE = 4;
+
+    /** The same while a member's state info is missing. That member may not have joined the channel. */
+    private static final int STABLE_WITH_GAPS = 12;
+
+    /** Any member that responds names the others, so a sample of a large network is enough. */
+    private static final int MOST_AWAITED = 16;
+
+    private static final Logger log = LoggerFactory.getLogger(Rejoin.class);
+
+    private final PeerNode node;
+    private final Alarm alarm;
+    private final List<NetworkMember> awaited = new ArrayList<>();
+    private final Map<ChannelId, Long> goals = new TreeMap<>();
+    private boolean remembersMembers;
+    private boolean knowsMembers;
+    private boolean done;
+    private int looks;
+    private int stableLooks;
+    private int viewSize;
+
+    Rejoin(PeerNode node, Scheduler scheduler) {
+        this.node = node;
+        this.alarm = new Alarm(scheduler);
+    }
+
+    /** Begins after discovery has loaded the members of the previous run, which count as dead until they respond. */
+    void start() {
+        node.discovery().dead().stream()
+                .filter(member -> !member.preferredEndpoint().isEmpty())
+                .limit(MOST_AWAITED)
+                .forEach(awaited::add);
+        remembersMembers = !awaited.isEmpty();
+        alarm.set(Duration.ZERO, this::look);
+    }
+
+    void stop() {
+        alarm.cancel();
+    }
+
+    boolean isSearching() {
+        return remembersMembers && !knowsMembers && !done;
+    }
+
+    /** Names what the peer is still waiting for. Once this is empty, it stays empty. */
+    public Optional<String> waitsFor() {
+        return done
+                ? Optional.empty()
+                : Optional.of(knowsMembers ? "the blocks that it has missed" : "the members of its channels");
+    }
+
+    private void look() {
+        List<JoinedChannel> channels = node.channels();
+        if (!knowsMembers && hasFoundMembers(channels)) {
+            knowsMembers = true;
+            channels.forEach(channel -> goals.put(
+                    channel.id(),
+                    Heights.credible(channel.peers().stream()
+                            .map(ChannelPeer::ledgerHeight)
+                            .toList())));
+        }
+        if (channels.isEmpty() || (knowsMembers && channels.stream().allMatch(this::hasCaughtUp))) {
+            done = true;
+        } else if (++looks > MOST_LOOKS) {
+            log.info(
+                    "Startup wait timed out: this peer reports that it is ready without {}",
+                    waitsFor().orElseThrow());
+            done = true;
+        } else {
+            alarm.set(PERIOD, this::look);
+        }
+    }
+
+    private boolean hasFoundMembers(List<JoinedChannel> channels) {
+        Discovery discovery = node.discovery();
+        awaited.removeIf(member -> discovery.isAlive(member.pkiId())
+                || discovery.lookup(member.pkiId()).isEmpty());
+        if (looks == STABLE) {
+            List.copyOf(awaited)
+                    .forEach(member -> discovery.ping(member, answered -> {
+                        if (!answered) {
+                            awaited.remove(member);
+                        }
+                    }));
+        }
+        int size = discovery.alive().size()
+                + channels.stream().mapToInt(channel -> channel.peers().size()).sum();
+        stableLooks = size == viewSize ? stableLooks + 1 : 0;
+        viewSize = size;
+        return awaited.isEmpty()
+                && stableLooks
+                        >= (channels.stream().anyMatch(JoinedChannel::lacksStateInfo) ? STABLE_WITH_GAPS : STABLE);
+    }
+
+    private boolean hasCaughtUp(JoinedChannel channel) {
+        return Long.compareUnsigned(channel.ledger().height(), goals.getOrDefault(channel.id(), 0L)) >= 0;
+    }
+}
