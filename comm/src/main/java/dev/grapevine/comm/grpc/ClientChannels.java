@@ -1,5 +1,7 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.comm.grpc.host.HappyEyeballs;
+import dev.grapevine.comm.grpc.host.HostResolver;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;

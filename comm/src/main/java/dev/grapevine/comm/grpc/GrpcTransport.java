@@ -7,6 +7,7 @@ import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.request.ArrivingFrames;
+import dev.grapevine.comm.grpc.request.HandshakeByteLimit;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.CallOptions;

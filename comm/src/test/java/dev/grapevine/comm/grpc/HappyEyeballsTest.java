@@ -3,6 +3,7 @@ package dev.grapevine.comm.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.grpc.host.HostResolver;
 import dev.grapevine.proto.Verdict;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;

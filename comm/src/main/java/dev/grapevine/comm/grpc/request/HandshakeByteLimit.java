@@ -1,4 +1,4 @@
-package dev.grapevine.comm.grpc;
+package dev.grapevine.comm.grpc.request;
 
 import io.grpc.ClientStreamTracer;
 
@@ -7,20 +7,20 @@ import io.grpc.ClientStreamTracer;
  * sees it; here the
  * bytes are counted as they come in, on Netty's threads.
  */
-final class HandshakeByteLimit extends ClientStreamTracer {
+public final class HandshakeByteLimit extends ClientStreamTracer {
     private final long limit;
     private final Runnable exceeded;
     private volatile boolean lifted;
     private long spent;
 
     /** @param exceeded run once more than so many bytes have come */
-    HandshakeByteLimit(long limit, Runnable exceeded) {
+    public HandshakeByteLimit(long limit, Runnable exceeded) {
         this.limit = limit;
         this.exceeded = exceeded;
     }
 
     /** The peer has proven its identity. */
-    void lift() {
+    public void lift() {
         lifted = true;
     }
 

@@ -1,4 +1,4 @@
-package dev.grapevine.comm.grpc;
+package dev.grapevine.comm.grpc.host;
 
 import com.google.common.net.InetAddresses;
 import dev.grapevine.proto.Endpoint;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * Finds the addresses of a host, whatever its name: gRPC's own resolver takes only names that Java's {@link URI} calls one,
  * and fails with an exception when the connection is made.
  */
-final class HostResolver extends NameResolver {
+public final class HostResolver extends NameResolver {
     private static final long FRESH_LOOKUP_MILLIS = 500;
 
-    interface Lookup {
+    public interface Lookup {
         InetAddress[] find(String host) throws UnknownHostException;
     }
 
@@ -138,19 +138,19 @@ final class HostResolver extends NameResolver {
         listener = null;
     }
 
-    static final class Provider extends NameResolverProvider {
+    public static final class Provider extends NameResolverProvider {
         private static final String SCHEME = "grapevine-host";
 
         private final Lookup lookup;
         private final int priority;
 
         /** @param priority from 0, with which targets that name no scheme stay with gRPC's own, to 10 */
-        Provider(Lookup lookup, int priority) {
+        public Provider(Lookup lookup, int priority) {
             this.lookup = lookup;
             this.priority = priority;
         }
 
-        static String target(Endpoint endpoint) {
+        public static String target(Endpoint endpoint) {
             try {
                 return new URI(SCHEME, "", "/" + endpoint, null).toASCIIString();
             } catch (URISyntaxException e) {

@@ -1,4 +1,4 @@
-package dev.grapevine.comm.grpc;
+package dev.grapevine.comm.grpc.host;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ConnectivityStateInfo;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Connects to the first address of a host that answers (RFC 8305): while none has, the next one is tried after a quarter of a second, or as soon as the one
  * before it has failed. gRPC's own policy waits for the time-out of each address, unless a system property changes that for every channel of the process.
  */
-final class HappyEyeballs extends LoadBalancer {
+public final class HappyEyeballs extends LoadBalancer {
     private static final long ATTEMPT_DELAY_MILLIS = 250;
     private static final long RESOLVE_AGAIN_MILLIS = 1000;
 
@@ -205,8 +205,8 @@ final class HappyEyeballs extends LoadBalancer {
         }
     }
 
-    static final class Provider extends LoadBalancerProvider {
-        static final String POLICY = "grapevine_happy_eyeballs";
+    public static final class Provider extends LoadBalancerProvider {
+        public static final String POLICY = "grapevine_happy_eyeballs";
 
         @Override
         public LoadBalancer newLoadBalancer(Helper helper) {

@@ -1,4 +1,4 @@
-package dev.grapevine.comm.grpc;
+package dev.grapevine.comm.grpc.host;
 
 import java.time.Duration;
 import java.util.Optional;

@@ -1,0 +1,5 @@
+/** Resolves a host name, and connects to whichever of its addresses responds. */
+@NullMarked
+package dev.grapevine.comm.grpc.host;
+
+import org.jspecify.annotations.NullMarked;
