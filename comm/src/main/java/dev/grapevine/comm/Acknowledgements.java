@@ -4,9 +4,12 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -15,7 +18,9 @@ import java.util.function.Consumer;
  * here and never reach the receiver.
  */
 final class Acknowledgements {
-    private final Map<Long, Waiting> byNonce = new HashMap<>();
+    /** One message may be sent several times, to different peers. */
+    private final Map<Long, List<Waiting>> byNonce = new HashMap<>();
+
     private final Scheduler scheduler;
 
     Acknowledgements(Scheduler scheduler) {
@@ -72,7 +77,11 @@ final class Acknowledgements {
         }
 
         private void finish(String missing) {
-            if (byNonce.remove(nonce, this)) {
+            List<Waiting> sends = byNonce.get(nonce);
+            if (sends != null && sends.remove(this)) {
+                if (sends.isEmpty()) {
+                    byNonce.remove(nonce);
+                }
                 timeout.cancel();
                 outstanding.values().forEach(peer -> results.put(peer, missing));
                 done.accept(results);
@@ -93,9 +102,12 @@ final class Acknowledgements {
             Consumer<Map<RemotePeer, String>> done) {
         Waiting waiting = new Waiting(nonce, minimum, results -> scheduler.execute(() -> done.accept(results)));
         peers.forEach(waiting::add);
-        boolean full = byNonce.size() >= CommLimits.PENDING_ACKNOWLEDGED;
-        Waiting other = full ? null : byNonce.putIfAbsent(nonce, waiting);
-        if (full || other != null) {
+        List<Waiting> others = sendsOf(nonce);
+        boolean full = others.isEmpty() && byNonce.size() >= CommLimits.PENDING_ACKNOWLEDGED;
+        if (full
+                || others.stream()
+                        .anyMatch(other ->
+                                !Collections.disjoint(other.outstanding.keySet(), waiting.outstanding.keySet()))) {
             waiting.outstanding.clear();
             String why = full
                     ? "too many messages are waiting for acknowledgements"
@@ -104,19 +116,21 @@ final class Acknowledgements {
             waiting.done.accept(waiting.results);
             return waiting;
         }
+        byNonce.computeIfAbsent(nonce, first -> new ArrayList<>()).add(waiting);
         waiting.timeout.set(timeout, () -> waiting.finish("no acknowledgement within " + timeout.toMillis() + " ms"));
         return waiting;
     }
 
     /** An acknowledgement has come; one that nobody waits for is ignored. */
     void received(PkiId from, long nonce, String error) {
-        Waiting waiting = byNonce.get(nonce);
-        if (waiting != null) {
-            waiting.settle(from, error);
-        }
+        sendsOf(nonce).forEach(waiting -> waiting.settle(from, error));
+    }
+
+    private List<Waiting> sendsOf(long nonce) {
+        return List.copyOf(byNonce.getOrDefault(nonce, List.of()));
     }
 
     void stop(String reason) {
-        new LinkedHashMap<>(byNonce).values().forEach(waiting -> waiting.finish(reason));
+        byNonce.values().stream().flatMap(List::stream).toList().forEach(waiting -> waiting.finish(reason));
     }
 }

@@ -140,4 +140,18 @@ class AcknowledgementsTest {
         assertThat(outcomes).hasSize(1000).allMatch(result -> result.containsValue(""));
         assertThat(theirs).hasSize(1000).allMatch(result -> result.containsValue(""));
     }
+
+    @Test
+    void ofOneMessageAreAwaitedSeparatelyForEachSend() {
+        World.Node silent = world.node("silent");
+        World.Node right = answering("right", "");
+
+        send(1, silent);
+        send(1, right);
+        world.run(Duration.ofMillis(100));
+        assertThat(outcomes).containsExactly(Map.of(right.peer, ""));
+
+        world.run(TIMEOUT);
+        assertThat(outcomes.get(1).get(silent.peer)).startsWith("no acknowledgement");
+    }
 }

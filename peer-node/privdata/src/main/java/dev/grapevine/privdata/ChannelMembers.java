@@ -29,6 +29,11 @@ public interface ChannelMembers {
     /** The serialised identity of a peer, if it is known. */
     Optional<ByteString> identity(PkiId peer);
 
+    /** Whether the connection to a member has broken, and the member has not been reached since. */
+    default boolean isCutOff(RemotePeer member) {
+        return false;
+    }
+
     /** Sends without blocking and without a promise. */
     void send(SignedGossipMessage message, RemotePeer receiver);
 

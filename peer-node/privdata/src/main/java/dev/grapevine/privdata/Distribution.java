@@ -12,8 +12,10 @@ import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.PrivateDataKeys;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,17 +31,21 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
  * only.
  */
 final class Distribution {
-    /** As long as Go peers wait for an acknowledgement. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final PrivateDataContext context;
     private final PrivateLedger ledger;
     private final ChannelMembers members;
+    private final Pushes pushing;
 
-    Distribution(PrivateDataContext context, PrivateLedger ledger, ChannelMembers members) {
+    Distribution(PrivateDataContext context, PrivateDataConfig config, PrivateLedger ledger, ChannelMembers members) {
         this.context = context;
         this.ledger = ledger;
         this.members = members;
+        Duration timeout = config.values().get(PrivateDataKeys.PUSH_ACK_TIMEOUT);
+        this.pushing = new Pushes(
+                context.scheduler(),
+                members,
+                timeout.compareTo(Duration.ZERO) > 0 ? timeout : PrivateDataKeys.PUSH_ACK_TIMEOUT.defaultValue());
     }
 
     /** A write set with the members that are in reach. */
@@ -60,7 +66,7 @@ final class Distribution {
     /**
      * Pushes the write sets and then stores them here, so that an endorsement which fails for want of copies leaves nothing on this peer.
      *
-     * @param done told when all copies exist, or why they cannot be made
+     * @param done told when the required copies exist, or why they cannot be made
      */
     void distribute(List<PrivateWriteSet> sets, Consumer<Optional<Rejection>> done) {
         push(sets, fault -> fault.ifPresentOrElse(why -> done.accept(fault), () -> forAll(sets, this::keep, done)));
@@ -114,13 +120,13 @@ final class Distribution {
     }
 
     private void send(Push push, Consumer<Optional<Rejection>> done) {
-        List<RemotePeer> receivers = choose(push.entitled(), push.collection().getMaximumPeerCount());
+        List<RemotePeer> receivers = rank(push.entitled());
         if (receivers.isEmpty()) {
             done.accept(Optional.empty());
             return;
         }
         long start = context.scheduler().nanoTime();
-        members.push(context.message(push.set()), receivers, PATIENCE, copies -> {
+        pushing.push(context.message(push.set()), receivers, push.collection(), copies -> {
             context.scheduler().attempt(() -> context.observe(GOSSIP_PRIVDATA_SEND_DURATION, start));
             done.accept(push.shortfall(copies));
         });
@@ -145,16 +151,18 @@ final class Distribution {
         }
     }
 
-    /** One of each organisation first, so that the data survives the loss of any of them. */
-    private List<RemotePeer> choose(List<Member> entitled, int maximum) {
+    /** One healthy member of each organisation comes first, so that the data survives the loss of any organisation. */
+    private List<RemotePeer> rank(List<Member> entitled) {
         Set<Optional<MspId>> organisations = new HashSet<>();
         List<RemotePeer> first = new ArrayList<>();
         List<RemotePeer> others = new ArrayList<>();
         for (Member member : PeerSelection.shuffle(entitled, context.scheduler().random())) {
-            boolean isFirst = organisations.add(context.crypto().organisationOf(member.identity()));
+            boolean isFirst = pushing.isHealthy(member.peer())
+                    && organisations.add(context.crypto().organisationOf(member.identity()));
             (isFirst ? first : others).add(member.peer());
         }
+        others.sort(Comparator.comparing(peer -> !pushing.isHealthy(peer)));
         first.addAll(others);
-        return first.subList(0, Math.min(maximum, first.size()));
+        return first;
     }
 }

@@ -39,7 +39,7 @@ public final class PrivateDataExchange {
         this.members = members;
         this.pushes = new PushIntake(context, ledger, new Relay(context, members));
         this.responder = new Responder(context, ledger);
-        this.distribution = new Distribution(context, ledger, members);
+        this.distribution = new Distribution(context, config, ledger, members);
         this.fetcher = new Fetcher(context, config, ledger, members);
         this.report = new MissingReport(context, ledger, fetcher.wants());
     }

@@ -66,6 +66,7 @@ final class ModelNetwork {
         private VirtualTime.Node loop = time.newNode();
         PrivateDataExchange exchange;
         boolean alive = true;
+        boolean listedWhileDead;
         /** Takes the requests that the peer gets, in place of its exchange. */
         @Nullable
         Consumer<ReceivedMessage> script;
@@ -128,7 +129,7 @@ final class ModelNetwork {
         @Override
         public List<Member> all() {
             return peers.stream()
-                    .filter(peer -> peer != this && peer.alive)
+                    .filter(peer -> peer != this && (peer.alive || peer.listedWhileDead))
                     .map(peer -> new Member(peer.address, peer.identity.serialized(), true, peer.ledger.height()))
                     .toList();
         }
@@ -171,10 +172,11 @@ final class ModelNetwork {
         @Override
         public void push(SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, IntConsumer done) {
             receivers.forEach(receiver -> send(message, receiver));
-            int copies = (int) peers.stream()
+            List<Peer> reached = peers.stream()
                     .filter(peer -> receivers.contains(peer.address) && !loses.test(this, peer))
-                    .count();
-            loop.schedule(copies == receivers.size() ? DELAY : patience, () -> done.accept(copies));
+                    .toList();
+            int copies = (int) reached.stream().filter(peer -> peer.alive).count();
+            loop.schedule(reached.size() == receivers.size() ? DELAY : patience, () -> done.accept(copies));
         }
     }
 }

@@ -34,7 +34,7 @@ public final class MembershipKeys {
     public static final Key<Duration> RECONNECT_INTERVAL = SECTION.duration(
                     "peer.gossip.reconnectInterval", others -> others.get(ALIVE_EXPIRATION_TIMEOUT))
             .defaultNote("aliveExpirationTimeout")
-            .same("Interval for redialling dead peers.");
+            .different("Interval for redialling dead peers. In the first minute they are also pinged every second.");
 
     public static final Key<Integer> MAX_CONNECTION_ATTEMPTS = SECTION.count("peer.gossip.maxConnectionAttempts", 120)
             .different("Logged dial failures and unanswered membership requests per bootstrap or anchor peer. "

@@ -14,6 +14,11 @@ public final class PrivateDataKeys {
             .different("Blocks for which the transient store keeps data (up to twice as many, as in Fabric), but "
                     + "only for seven days once the peer has caught up.");
 
+    public static final Key<Duration> PUSH_ACK_TIMEOUT = SECTION.duration("peer.gossip.pvtData.pushAckTimeout", "3s")
+            .trait(Key.Trait.MAY_BE_ZERO)
+            .different("Time in which `requiredPeerCount` peers must acknowledge a push. A peer that fails or is "
+                    + "late is replaced within this time. Zero selects the default.");
+
     public static final Key<Integer> REQUIRED_PEER_COUNT = SECTION.count(
                     "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeerCount", 0)
             .atLeast(0)
@@ -62,9 +67,7 @@ public final class PrivateDataKeys {
             .different("Logs each purged key instead of its hash. Fabric's default is true.");
 
     static {
-        SECTION.ignored(
-                "peer.gossip.pvtData.*",
-                "Pushes time out after 3 s, and data of invalid transactions is not reconciled.");
+        SECTION.ignored("peer.gossip.pvtData.*", "Data of invalid transactions is not reconciled.");
         SECTION.ignored("ledger.pvtdataStore.*", "Expiry, purges and membership changes take effect at once.");
     }
 

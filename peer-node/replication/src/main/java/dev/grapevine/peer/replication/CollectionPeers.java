@@ -33,6 +33,13 @@ record CollectionPeers(GossipChannel channel, NodePorts ports) implements Channe
     }
 
     @Override
+    public boolean isCutOff(RemotePeer member) {
+        return Optional.ofNullable(member.pkiId())
+                .filter(ports.comm()::isBroken)
+                .isPresent();
+    }
+
+    @Override
     public void send(SignedGossipMessage message, RemotePeer receiver) {
         ports.comm().send(message, receiver);
     }
