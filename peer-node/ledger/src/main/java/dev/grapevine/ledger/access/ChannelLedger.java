@@ -87,7 +87,7 @@ public final class ChannelLedger {
         this.ledger = ledger;
         this.readers = readers;
         this.counts = MoreExecutors.newSequentialExecutor(readers);
-        this.watch = new TransactionWatch(ledger);
+        this.watch = new TransactionWatch(ledger, readers);
     }
 
     /** Returns the number of blocks in the chain. */

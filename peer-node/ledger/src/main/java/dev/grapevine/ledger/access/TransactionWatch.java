@@ -7,18 +7,23 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** The transactions that somebody waits for. A block costs nothing while nobody does. */
 final class TransactionWatch {
     private final RocksLedger ledger;
+    private final Executor readers;
     private final Set<Awaited> awaited = ConcurrentHashMap.newKeySet();
 
     private record Awaited(ByteString id, CompletableFuture<TransactionStatus> status) {}
 
-    TransactionWatch(RocksLedger ledger) {
+    TransactionWatch(RocksLedger ledger, Executor readers) {
+        this.readers = readers;
         this.ledger = ledger;
         ledger.onValidated(this::validated);
         ledger.onChange(this::giveUp);
@@ -44,12 +49,26 @@ final class TransactionWatch {
         awaited.forEach(entry -> {
             Integer index = places.get(entry.id());
             if (index != null) {
-                entry.status()
-                        .complete(new TransactionStatus(
-                                new Height(block.number(), index),
-                                CommittedBlock.code(block.codes().byteAt(index))));
+                TransactionStatus status = new TransactionStatus(
+                        new Height(block.number(), index),
+                        CommittedBlock.code(block.codes().byteAt(index)));
+                if (status.code() == TxValidationCode.DUPLICATE_TXID) {
+                    CompletableFuture<?> unused = entry.status()
+                            .completeAsync(() -> firstStatus(entry.id()).orElse(status), readers);
+                } else {
+                    entry.status().complete(status);
+                }
             }
         });
+    }
+
+    /** A transaction that went to two orderers may be in two blocks, and its status is that of the first. This reads the disk. */
+    private Optional<TransactionStatus> firstStatus(ByteString id) {
+        return ledger.chain()
+                .position(id.toStringUtf8())
+                .map(first -> new TransactionStatus(
+                        new Height(first.block(), first.index()),
+                        TxValidationCode.forNumber(ledger.chain().code(first))));
     }
 
     /** Ends all waiting if no more verdicts will come. */

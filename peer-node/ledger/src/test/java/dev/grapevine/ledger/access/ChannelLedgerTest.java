@@ -25,12 +25,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.AfterEach;
@@ -194,6 +196,28 @@ class ChannelLedgerTest {
         CompletableFuture<TransactionStatus> never = ledger.committed("never");
         stored.close();
         assertThatThrownBy(() -> never.get(10, TimeUnit.SECONDS)).hasMessageContaining("closed");
+    }
+
+    @Test
+    void aDuplicateThatIsCommittedBeforeTheLookupDoesNotHideTheFirstStatus() throws Exception {
+        append(1, 56);
+        String id = CommittedBlock.of(RECORDED.get(55)).transactions().get(0).id();
+        TransactionStatus first = ledger.committed(id).get(10, TimeUnit.SECONDS);
+        Block.Builder again = RECORDED.get(55).toBuilder();
+        again.getHeaderBuilder()
+                .setNumber(56)
+                .setPreviousHash(RECORDED.get(56).getHeader().getPreviousHash());
+
+        AtomicBoolean held = new AtomicBoolean();
+        Executor holdsFirstTask = task -> {
+            if (held.getAndSet(true)) {
+                executor.execute(task);
+            }
+        };
+        CompletableFuture<TransactionStatus> status = new ChannelLedger(stored, holdsFirstTask).committed(id);
+        stored.append(chain.signed(again.build()), failure -> {});
+
+        assertThat(status.get(10, TimeUnit.SECONDS)).isEqualTo(first);
     }
 
     @Test
