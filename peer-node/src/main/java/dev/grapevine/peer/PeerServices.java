@@ -11,6 +11,7 @@ import dev.grapevine.cluster.Roster;
 import dev.grapevine.cluster.admin.AdminGate;
 import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.comm.grpc.Admission;
+import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
@@ -23,6 +24,8 @@ import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.services.AccessControl.LocalRole;
@@ -47,6 +50,7 @@ import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -172,9 +176,9 @@ record PeerServices(
                 resources.services(),
                 new Connections.Tls(
                         tls.isPresent(), tls.map(secured -> secured.client().keyManager())),
-                settings.dialTimeout());
+                connectionPolicy(settings));
         runtime.atEnd(connections::close);
-        return new GatewayService(
+        GatewayService gateway = new GatewayService(
                 new GatewayPorts(
                         administration.open(),
                         peers,
@@ -186,5 +190,17 @@ record PeerServices(
                         access.clock()),
                 new GatewayTimeouts(settings.endorsementTimeout(), settings.broadcastTimeout()),
                 options.settings().deliver().addressOverrides());
+        runtime.loop().execute(() -> node.discovery().addListener(gateway.membership()));
+        return gateway;
+    }
+
+    /** The gateway calls both peers and orderers, so it pings no more often than either is configured to be pinged. */
+    private ConnectionPolicy connectionPolicy(GatewaySettings settings) {
+        return new ConnectionPolicy(
+                settings.dialTimeout(),
+                Collections.max(List.of(
+                        options.get(ConnectionKeys.KEEPALIVE_CLIENT_INTERVAL),
+                        options.get(DeliveryKeys.KEEPALIVE_INTERVAL))),
+                options.get(ConnectionKeys.KEEPALIVE_CLIENT_TIMEOUT));
     }
 }

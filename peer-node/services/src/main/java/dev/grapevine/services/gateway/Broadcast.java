@@ -1,8 +1,11 @@
 package dev.grapevine.services.gateway;
 
+import static org.hyperledger.fabric.protos.common.Status.SERVICE_UNAVAILABLE;
 import static org.hyperledger.fabric.protos.common.Status.SUCCESS;
 
 import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.NodeConnection;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
@@ -41,11 +44,17 @@ final class Broadcast {
         PROCESSED,
         /** It blames the transaction, so other nodes will refuse it, too. */
         REFUSED,
+        /** It cannot order at the moment, for example during a Raft election. */
+        BUSY,
         FAILED
     }
 
-    /** The answer of an ordering node, or why there is none. */
-    record Outcome(Result result, ErrorDetail detail) {
+    /**
+     * The answer of an ordering node, or why there is none.
+     *
+     * @param unanswered whether the node may have accepted a copy whose response was lost
+     */
+    record Outcome(Result result, ErrorDetail detail, boolean unanswered) {
         boolean accepted() {
             return result == Result.TAKEN || result == Result.PENDING;
         }
@@ -57,22 +66,25 @@ final class Broadcast {
     private final IdleStreams idle = new IdleStreams();
 
     /** @param patience for one ordering node, connecting included */
-    Broadcast(Connections connections, RecentFailures failures, Duration patience) {
+    Broadcast(Connections connections, Duration patience) {
         this.connections = connections;
-        this.failures = failures;
+        this.failures = connections.failures();
         this.patience = patience;
     }
 
     /**
      * Gives up when the {@linkplain Context#current() context} ends. Never fails; the outcome says what went wrong. An acceptance is told on the
      * network's thread; anything else in the caller's context on a thread that may make the next connection.
+     *
+     * @param stalled run if another node should be tried meanwhile
      */
-    CompletableFuture<Outcome> send(RemoteNode orderer, Envelope transaction) {
-        Handover handover = new Handover(orderer, transaction);
+    CompletableFuture<Outcome> send(RemoteNode orderer, Envelope transaction, Runnable stalled) {
+        Handover handover = new Handover(orderer, transaction, stalled);
         return handover.attempt(true)
                 .handle((response, failure) -> failure == null
-                        ? outcome(orderer, response)
-                        : new Outcome(Result.FAILED, orderer.detail(GatewayErrors.describe(failure))))
+                        ? outcome(orderer, response, handover.unanswered)
+                        : new Outcome(
+                                Result.FAILED, orderer.detail(GatewayErrors.describe(failure)), handover.unanswered))
                 .thenCompose(outcome -> outcome.accepted()
                         ? CompletableFuture.completedFuture(outcome)
                         : CompletableFuture.supplyAsync(() -> outcome, handover.inCall));
@@ -86,7 +98,7 @@ final class Broadcast {
     /** Begins to connect to an ordering node, unless there is a connection. */
     void connect(RemoteNode orderer) {
         try {
-            ConnectivityState unused = connections.to(orderer).getState(true);
+            ConnectivityState unused = connections.to(orderer).channel().getState(true);
         } catch (IllegalArgumentException useless) {
             // The client that submits a transaction is told.
         }
@@ -100,54 +112,64 @@ final class Broadcast {
         private final Executor inCall = client.fixedContextExecutor(connections.executor());
         private final long deadline = System.nanoTime() + patience.toNanos();
 
-        Handover(RemoteNode orderer, Envelope transaction) {
+        private final Runnable stalled;
+        private volatile boolean unanswered;
+
+        Handover(RemoteNode orderer, Envelope transaction, Runnable stalled) {
+            this.stalled = stalled;
             this.orderer = orderer;
             this.transaction = transaction;
         }
 
         /** @param mayRepeat whether a connection that has broken since its last use is made anew */
         CompletableFuture<BroadcastResponse> attempt(boolean mayRepeat) {
-            ManagedChannel connection;
+            if (client.isCancelled()) {
+                return CompletableFuture.failedFuture(GONE.asRuntimeException());
+            }
+            NodeConnection.Use use;
             try {
-                connection = connections.to(orderer);
+                use = connections
+                        .to(orderer)
+                        .use(transaction.getSerializedSize(), ClientDeadline.overdue(patience), stalled);
             } catch (IllegalArgumentException useless) {
                 return CompletableFuture.failedFuture(
                         GatewayErrors.of(Status.Code.UNAVAILABLE, String.valueOf(useless.getMessage())));
             }
-            return exchange(connection)
-                    .exceptionallyComposeAsync(failure -> after(failure, connection, mayRepeat), inCall);
+            return exchange(use).exceptionallyComposeAsync(failure -> after(failure, mayRepeat), inCall);
         }
 
-        private CompletableFuture<BroadcastResponse> after(
-                Throwable failure, ManagedChannel connection, boolean mayRepeat) {
+        private CompletableFuture<BroadcastResponse> after(Throwable failure, boolean mayRepeat) {
             Status status = Status.fromThrowable(failure);
             boolean isUnavailable = status.getCode() == Status.Code.UNAVAILABLE;
             if (isUnavailable || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-                connections.drop(orderer, connection);
                 failures.note(orderer, Reasons.of(status));
             }
             return mayRepeat && isUnavailable ? attempt(false) : CompletableFuture.failedFuture(failure);
         }
 
-        private CompletableFuture<BroadcastResponse> exchange(ManagedChannel connection) {
-            if (client.isCancelled()) {
-                return CompletableFuture.failedFuture(GONE.asRuntimeException());
-            }
-            BroadcastStream stream = idle.take(connection).orElseGet(() -> BroadcastStream.over(connection));
+        private CompletableFuture<BroadcastResponse> exchange(NodeConnection.Use use) {
+            long sentAt = System.nanoTime();
+            ManagedChannel connection = use.channel();
+            BroadcastStream stream = idle.take(connection).orElseGet(() -> BroadcastStream.over(use));
             CompletableFuture<BroadcastResponse> answer = stream.send(transaction);
             Context.CancellationListener whenGone = gone -> answer.completeExceptionally(GONE.asRuntimeException());
             client.addListener(whenGone, Runnable::run);
             return answer.orTimeout(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
                     .handle((response, failure) -> {
                         client.removeListener(whenGone);
+                        use.end(failure == null ? Status.OK : Status.fromThrowable(failure));
                         if (failure != null) {
+                            if (stream.wasConnected()) {
+                                unanswered = true;
+                            }
                             stream.cancel();
                             throw (failure instanceof TimeoutException ? LATE : Status.fromThrowable(failure))
                                     .asRuntimeException();
                         }
-                        failures.forget(orderer);
+                        failures.forget(orderer.address());
                         // Fabric's nodes end a stream on which they have refused a transaction.
                         if (response.getStatus() == SUCCESS) {
+                            connections.times().note(orderer, sentAt);
                             idle.keep(connection, stream);
                         } else {
                             IdleStreams.retire(stream);
@@ -157,11 +179,12 @@ final class Broadcast {
         }
     }
 
-    private static Outcome outcome(RemoteNode orderer, BroadcastResponse response) {
+    private static Outcome outcome(RemoteNode orderer, BroadcastResponse response, boolean unanswered) {
         return new Outcome(
                 result(response),
                 orderer.detail("received unsuccessful response from orderer: status=" + response.getStatus() + ", info="
-                        + response.getInfo()));
+                        + response.getInfo()),
+                unanswered);
     }
 
     private static Result result(BroadcastResponse response) {
@@ -172,7 +195,13 @@ final class Broadcast {
         return switch (response.getInfo()) {
             case KNOWN -> Result.PENDING;
             case PROCESSED -> Result.PROCESSED;
-            default -> status >= CLIENT_ERRORS && status < SERVER_ERRORS ? Result.REFUSED : Result.FAILED;
+            default -> {
+                if (response.getStatus() == SERVICE_UNAVAILABLE
+                        && !response.getInfo().contains("maintenance")) {
+                    yield Result.BUSY;
+                }
+                yield status >= CLIENT_ERRORS && status < SERVER_ERRORS ? Result.REFUSED : Result.FAILED;
+            }
         };
     }
 }

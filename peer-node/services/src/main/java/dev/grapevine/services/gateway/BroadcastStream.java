@@ -1,10 +1,10 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.node.server.BoundedAnswers;
+import dev.grapevine.services.gateway.failover.NodeConnection;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Context;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -29,15 +29,18 @@ final class BroadcastStream extends ClientCall.Listener<BroadcastResponse> {
     /** OK while the stream goes on. */
     private volatile Status end = Status.OK;
 
+    private volatile boolean connected;
+
     private BroadcastStream(ClientCall<Envelope, BroadcastResponse> call) {
         this.call = call;
     }
 
     /** Opens a stream that outlives the client's call in which it is made. */
-    static BroadcastStream over(ManagedChannel connection) {
+    static BroadcastStream over(NodeConnection.Use connection) {
         Context client = Context.ROOT.attach();
         try {
-            BroadcastStream stream = new BroadcastStream(connection.newCall(METHOD, OPTIONS));
+            BroadcastStream stream = new BroadcastStream(
+                    connection.channel().newCall(METHOD, OPTIONS.withStreamTracerFactory(connection.tracer())));
             stream.call.start(stream, new Metadata());
             return stream;
         } finally {
@@ -71,6 +74,16 @@ final class BroadcastStream extends ClientCall.Listener<BroadcastResponse> {
     /** Breaks the stream off, and lets go of what the node has not read. */
     void cancel() {
         call.cancel("the gateway no longer needs the stream", null);
+    }
+
+    /** Whether the stream has had a connection, so that the node may have received what was sent. */
+    boolean wasConnected() {
+        return connected;
+    }
+
+    @Override
+    public void onReady() {
+        connected = true;
     }
 
     @Override

@@ -1,17 +1,17 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.TlsTrust;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.services.gateway.failover.NodeConnection;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -32,9 +32,11 @@ public final class Connections implements AutoCloseable {
     private final NettyThreads network;
     private final Executor executor;
     private final Tls tls;
-    private final Duration dialTimeout;
-    private final Map<RemoteNode, ManagedChannel> kept = new LinkedHashMap<>(16, 0.75f, true);
-    private boolean closed;
+    private final ConnectionPolicy policy;
+    private final RecentFailures failures = new RecentFailures();
+    private final ResponseTimes times = new ResponseTimes(System::nanoTime);
+    private final Map<RemoteNode, NodeConnection> kept = new LinkedHashMap<>(16, 0.75f, true);
+    private volatile boolean closed;
 
     /**
      * How connections are secured.
@@ -50,11 +52,11 @@ public final class Connections implements AutoCloseable {
      * @param network Netty's threads, shared with the rest of the node and not closed here
      * @param executor where answers are handled
      */
-    public Connections(NettyThreads network, Executor executor, Tls tls, Duration dialTimeout) {
+    public Connections(NettyThreads network, Executor executor, Tls tls, ConnectionPolicy policy) {
         this.network = network;
         this.executor = executor;
         this.tls = tls;
-        this.dialTimeout = dialTimeout;
+        this.policy = policy;
     }
 
     /** Where answers are handled. */
@@ -62,58 +64,65 @@ public final class Connections implements AutoCloseable {
         return executor;
     }
 
-    /**
-     * The connection to a node, which need not stand yet.
-     *
-     * @throws IllegalArgumentException if the node's address or the certificates of its authorities are of no use
-     */
-    synchronized ManagedChannel to(RemoteNode node) {
-        if (closed) {
-            throw new IllegalArgumentException("this peer is stopping");
-        }
-        ManagedChannel channel = kept.computeIfAbsent(node, this::open);
-        if (kept.size() > MOST) {
-            RemoteNode eldest = kept.keySet().iterator().next();
-            Objects.requireNonNull(kept.remove(eldest)).shutdown();
-        }
-        return channel;
+    RecentFailures failures() {
+        return failures;
     }
 
-    /** Closes a connection that has failed, once the calls on it have ended. The next connection begins afresh, without waiting. */
-    synchronized void drop(RemoteNode node, ManagedChannel failed) {
-        kept.remove(node, failed);
-        failed.shutdown();
+    ResponseTimes times() {
+        return times;
+    }
+
+    /** Returns the connection to a node. Its use throws an {@link IllegalArgumentException} if the node's address or TLS CAs are invalid. */
+    NodeConnection to(RemoteNode node) {
+        NodeConnection connection;
+        NodeConnection evicted;
+        synchronized (this) {
+            connection = kept.computeIfAbsent(
+                    node, first -> new NodeConnection(() -> open(node), executor, why -> failures.note(node, why)));
+            evicted = kept.size() > MOST ? kept.remove(kept.keySet().iterator().next()) : null;
+        }
+        if (evicted != null) {
+            evicted.release();
+        }
+        return connection;
+    }
+
+    synchronized List<NodeConnection> at(String address) {
+        return kept.entrySet().stream()
+                .filter(entry -> entry.getKey().address().equals(address))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     private ManagedChannel open(RemoteNode node) {
+        if (closed) {
+            throw new IllegalArgumentException("this peer is stopping");
+        }
         Endpoint address = Endpoint.parse(node.address())
                 .accepted()
                 .orElseThrow(() -> new IllegalArgumentException("'" + node.address() + "' is not host:port"));
-        return ClientChannels.to(
+        return policy.channelTo(
                         address,
                         tls.enabled()
                                 ? ClientChannels.tls(
                                         tls.own(),
                                         TlsTrust.ofPem(node.tlsRoots()).servers())
-                                : null)
-                .eventLoopGroup(network.group())
-                .channelType(network.client())
+                                : null,
+                        network)
                 .executor(executor)
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) dialTimeout.toMillis())
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .idleTimeout(IDLE.toNanos(), TimeUnit.NANOSECONDS)
-                .disableRetry()
                 .build();
     }
 
     @Override
     public void close() {
-        List<ManagedChannel> all;
+        List<NodeConnection> all;
         synchronized (this) {
             closed = true;
             all = new ArrayList<>(kept.values());
             kept.clear();
         }
-        all.forEach(ManagedChannel::shutdownNow);
+        all.forEach(NodeConnection::close);
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.services.gateway;
 import com.google.protobuf.ByteString;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
+import dev.grapevine.services.gateway.failover.Attempts;
 import dev.grapevine.services.plan.EndorsementPlan;
 import io.grpc.Status.Code;
 import java.util.ArrayDeque;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Collects the endorsements of one transaction: asks the endorsers of a combination at the same time, another peer of the same group where
- * an endorser fails, and the next combination when a group has no more. Answers come on any thread.
+ * an endorser fails or stalls, and the next combination when a group has no more. A late endorsement still counts.
  */
 final class EndorsementRound {
     private static final Logger log = LoggerFactory.getLogger(EndorsementRound.class);
@@ -37,6 +39,11 @@ final class EndorsementRound {
     /** The result that all endorsers must come to. */
     private @Nullable ByteString result;
 
+    /** The number of layouts that have been begun or skipped. */
+    private int begun;
+
+    private Map<String, Integer> current = Map.of();
+
     EndorsementRound(ProposalCalls calls, Proposed proposal, EndorsementPlan plan) {
         this.calls = calls;
         this.proposal = proposal;
@@ -48,7 +55,7 @@ final class EndorsementRound {
     }
 
     /** Counts what an endorser has answered before the round, if the endorser is in a group of the plan. */
-    synchronized void add(VisiblePeer endorser, ProposalResponse response) {
+    void add(VisiblePeer endorser, ProposalResponse response) {
         result = response.getPayload();
         untried.forEach((group, endorsers) -> {
             if (endorsers.removeIf(each -> each.pkiId().equals(endorser.pkiId()))) {
@@ -59,47 +66,42 @@ final class EndorsementRound {
 
     /** Fails with everything that endorsers have said if too few of them agree. */
     CompletableFuture<ChaincodeEndorsedAction> collect() {
-        return tryLayout(0);
+        return Attempts.run(this::advance);
     }
 
-    private CompletableFuture<ChaincodeEndorsedAction> tryLayout(int index) {
-        if (index == layouts.size()) {
+    private void advance(Attempts<ChaincodeEndorsedAction> attempts) {
+        while (true) {
+            Optional<Map<String, Integer>> complete =
+                    layouts.stream().limit(begun).filter(this::isComplete).findFirst();
+            if (complete.isPresent()) {
+                attempts.finish(action(complete.get()));
+                return;
+            }
+            current.forEach((group, quantity) -> fill(group, quantity, attempts));
+            if (attempts.expectsAny() || begun == layouts.size()) {
+                break;
+            }
+            Map<String, Integer> next = layouts.get(begun++);
+            current = isWithinReach(next, attempts) ? next : Map.of();
+        }
+        if (attempts.isIdle()) {
             throw failure();
         }
-        Map<String, Integer> layout = layouts.get(index);
-        if (!isWithinReach(layout)) {
-            return tryLayout(index + 1);
+    }
+
+    private void fill(String group, int quantity, Attempts<?> attempts) {
+        Deque<VisiblePeer> endorsers = Objects.requireNonNull(untried.get(group));
+        while (count(group) + attempts.expected(group) < quantity && !endorsers.isEmpty()) {
+            VisiblePeer next = endorsers.remove();
+            attempts.start(group, stalled -> calls.ask(next, proposal, stalled), answer -> take(group, answer));
         }
-        List<CompletableFuture<Void>> asked = new ArrayList<>();
-        layout.forEach((group, quantity) -> {
-            for (int missing = quantity - count(group); missing > 0; missing--) {
-                asked.add(askOne(group));
-            }
-        });
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
-                .thenCompose(done ->
-                        isComplete(layout) ? CompletableFuture.completedFuture(action(layout)) : tryLayout(index + 1));
     }
 
-    /** Done when a member of a group has endorsed, or none is left to ask. */
-    private CompletableFuture<Void> askOne(String group) {
-        VisiblePeer next = next(group);
-        return next == null
-                ? CompletableFuture.completedFuture(null)
-                : calls.ask(next, proposal)
-                        .thenCompose(answer ->
-                                take(group, answer) ? CompletableFuture.completedFuture(null) : askOne(group));
-    }
-
-    private synchronized @Nullable VisiblePeer next(String group) {
-        return Objects.requireNonNull(untried.get(group)).poll();
-    }
-
-    /** Keeps an endorsement; false if the answer has no endorsement, or another result than the first. */
-    private synchronized boolean take(String group, EndorserAnswer answer) {
+    /** Keeps an endorsement, unless the answer has no endorsement, or another result than the first. */
+    private void take(String group, EndorserAnswer answer) {
         if (!answer.isSuccess()) {
             details.add(answer.detail());
-            return false;
+            return;
         }
         ByteString other = answer.response().getPayload();
         if (result == null) {
@@ -112,29 +114,29 @@ final class EndorsementRound {
                     answer.endorser().organisation(),
                     ResultDifference.between(result, other));
             details.add(answer.endorser().detail("ProposalResponsePayloads do not match"));
-            return false;
+            return;
         }
         Objects.requireNonNull(collected.get(group)).add(answer.response().getEndorsement());
-        return true;
     }
 
-    private synchronized int count(String group) {
+    private int count(String group) {
         return Objects.requireNonNull(collected.get(group)).size();
     }
 
-    private synchronized boolean isWithinReach(Map<String, Integer> layout) {
+    private boolean isWithinReach(Map<String, Integer> layout, Attempts<?> attempts) {
         return layout.entrySet().stream()
                 .allMatch(group -> count(group.getKey())
+                                + attempts.inFlight(group.getKey())
                                 + Objects.requireNonNull(untried.get(group.getKey()))
                                         .size()
                         >= group.getValue());
     }
 
-    private synchronized boolean isComplete(Map<String, Integer> layout) {
+    private boolean isComplete(Map<String, Integer> layout) {
         return layout.entrySet().stream().allMatch(group -> count(group.getKey()) >= group.getValue());
     }
 
-    private synchronized ChaincodeEndorsedAction action(Map<String, Integer> layout) {
+    private ChaincodeEndorsedAction action(Map<String, Integer> layout) {
         ChaincodeEndorsedAction.Builder action = ChaincodeEndorsedAction.newBuilder();
         if (result != null) {
             action.setProposalResponsePayload(result);
@@ -143,7 +145,7 @@ final class EndorsementRound {
         return action.build();
     }
 
-    private synchronized RuntimeException failure() {
+    private RuntimeException failure() {
         return GatewayErrors.of(
                 Code.ABORTED,
                 "failed to collect enough transaction endorsements, see attached details for more info",

@@ -29,6 +29,7 @@ record Endorsements(
         PlanCache plans,
         ProposalCalls calls,
         Submissions submissions,
+        OutageWait outages,
         RemoteNode self,
         Executor executor) {
     CompletableFuture<EndorseResponse> endorse(EndorseRequest request) {
@@ -39,11 +40,11 @@ record Endorsements(
         submissions.expect(proposed.channel());
         List<String> organisations = request.getEndorsingOrganizationsList();
         Executor inCall = Context.current().fixedContextExecutor(executor);
-        return directory
-                .of(proposed.channel(), inCall)
-                .thenCompose(endorsers -> organisations.isEmpty()
-                        ? byPolicy(proposed, endorsers, inCall)
-                        : byOrganisations(proposed, endorsers, organisations))
+        return outages.run(() -> directory
+                        .of(proposed.channel(), inCall)
+                        .thenCompose(endorsers -> organisations.isEmpty()
+                                ? byPolicy(proposed, endorsers, inCall)
+                                : byOrganisations(proposed, endorsers, organisations)))
                 .thenApply(action -> EndorseResponse.newBuilder()
                         .setPreparedTransaction(PreparedTransaction.of(proposed.proposal(), action))
                         .build());

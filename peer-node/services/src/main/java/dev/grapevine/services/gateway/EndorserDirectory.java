@@ -9,7 +9,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,19 +29,19 @@ final class EndorserDirectory {
 
     private final VisiblePeers peers;
     private final LocalEndorser own;
-    private final RecentFailures failures;
+    private final Connections connections;
     private final Clock clock;
     private final Map<ChannelId, Seen> seen = new ConcurrentHashMap<>();
 
-    EndorserDirectory(VisiblePeers peers, LocalEndorser own, RecentFailures failures, Clock clock) {
+    EndorserDirectory(VisiblePeers peers, LocalEndorser own, Connections connections, Clock clock) {
         this.peers = peers;
         this.own = own;
-        this.failures = failures;
+        this.connections = connections;
         this.clock = clock;
     }
 
     /**
-     * The endorsers in the order in which they are to be asked: this peer, then the highest, but last the peers that have just failed.
+     * The endorsers in the order in which they are to be asked: this peer, then the highest and of those the nearest, but last the peers that have just failed.
      *
      * @param executor goes on with the endorsers, which the loop must not
      */
@@ -68,17 +67,22 @@ final class EndorserDirectory {
                         executor);
     }
 
+    /** Empties the cache, because the membership has changed. */
+    void invalidate() {
+        seen.clear();
+    }
+
     private List<VisiblePeer> sort(List<VisiblePeer> visible, ServedChannel channel) {
         List<VisiblePeer> endorsers = new ArrayList<>(visible);
         endorsers.removeIf(peer -> own.is(peer) || !canBeAsked(peer, channel.config()));
-        Collections.shuffle(endorsers);
+        connections.times().sort(endorsers, VisiblePeer::address);
         endorsers.sort(
                 Comparator.comparing(VisiblePeer::height, Long::compareUnsigned).reversed());
         VisiblePeer self = own.in(channel);
         if (!self.chaincodes().isEmpty()) {
             endorsers.add(0, self);
         }
-        return failures.last(endorsers, VisiblePeer::address);
+        return connections.failures().last(endorsers, VisiblePeer::address);
     }
 
     /** A peer of Grapevine that announces no chaincode is of a release that runs none. */

@@ -13,6 +13,7 @@ import io.grpc.Status.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -55,7 +56,7 @@ record Evaluations(
             if (chosen.isEmpty()) {
                 throw lag == Lag.UNSERVED ? outdated(proposed) : nobody(proposed, targets);
             }
-            return ask(chosen, 0, proposed, new ArrayList<>());
+            return ask(chosen, proposed, new ArrayList<>());
         });
     }
 
@@ -93,7 +94,7 @@ record Evaluations(
             }
             return here.isFinal()
                     ? askForPrivateData(others, own.organisation(), proposed, here, new ArrayList<>())
-                    : ask(others, 0, proposed, new ArrayList<>(List.of(here.detail())));
+                    : ask(others, proposed, new ArrayList<>(List.of(here.detail())));
         });
     }
 
@@ -130,18 +131,20 @@ record Evaluations(
     }
 
     private CompletableFuture<EvaluateResponse> ask(
-            List<VisiblePeer> endorsers, int next, Proposed proposed, List<ErrorDetail> details) {
-        return calls.ask(endorsers.get(next), proposed).thenCompose(answer -> {
-            if (answer.isFinal() && answer.lacksPrivateData()) {
-                List<VisiblePeer> rest = endorsers.subList(next + 1, endorsers.size());
-                return askForPrivateData(rest, endorsers.get(next).organisation(), proposed, answer, details);
-            }
-            if (answer.isFinal() || next + 1 == endorsers.size()) {
-                return CompletableFuture.completedFuture(result(answer, details));
-            }
-            details.add(answer.detail());
-            return ask(endorsers, next + 1, proposed, details);
-        });
+            List<VisiblePeer> endorsers, Proposed proposed, List<ErrorDetail> details) {
+        List<VisiblePeer> rest = new ArrayList<>(endorsers);
+        return calls.<EndorserAnswer>askInTurn(endorsers, proposed, (endorser, answer) -> {
+                    rest.remove(endorser);
+                    if (answer.isFinal() || rest.isEmpty()) {
+                        return Optional.of(answer);
+                    }
+                    details.add(answer.detail());
+                    return Optional.empty();
+                })
+                .thenApply(Optional::orElseThrow)
+                .thenCompose(answer -> answer.isFinal() && answer.lacksPrivateData()
+                        ? askForPrivateData(rest, answer.endorser().organisation(), proposed, answer, details)
+                        : CompletableFuture.completedFuture(result(answer, details)));
     }
 
     /**
@@ -157,13 +160,11 @@ record Evaluations(
         List<VisiblePeer> left = peers.stream()
                 .filter(peer -> peer.organisation().equals(organisation))
                 .toList();
-        if (left.isEmpty()) {
-            return CompletableFuture.completedFuture(result(first, details));
-        }
-        return calls.ask(left.get(0), proposed)
-                .thenCompose(answer -> answer.isFinal() && !answer.lacksPrivateData()
-                        ? CompletableFuture.completedFuture(result(answer, details))
-                        : askForPrivateData(left.subList(1, left.size()), organisation, proposed, first, details));
+        return calls.askInTurn(
+                        left,
+                        proposed,
+                        (peer, answer) -> Optional.of(answer).filter(its -> its.isFinal() && !its.lacksPrivateData()))
+                .thenApply(answer -> result(answer.orElse(first), details));
     }
 
     private static EvaluateResponse result(EndorserAnswer answer, List<ErrorDetail> before) {

@@ -5,6 +5,7 @@ import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
@@ -19,22 +20,15 @@ record FirstEndorsement(VisiblePeer endorser, ProposalResponse response) {
     /** Asks one endorser after the other until one succeeds. */
     static CompletableFuture<FirstEndorsement> ask(
             ProposalCalls calls, Proposed proposed, List<VisiblePeer> endorsers) {
-        return ask(calls, proposed, endorsers, 0, new ArrayList<>());
-    }
-
-    private static CompletableFuture<FirstEndorsement> ask(
-            ProposalCalls calls, Proposed proposed, List<VisiblePeer> endorsers, int next, List<ErrorDetail> details) {
-        if (next == endorsers.size()) {
-            throw failure(details);
-        }
-        VisiblePeer endorser = endorsers.get(next);
-        return calls.ask(endorser, proposed).thenCompose(answer -> {
-            if (answer.isSuccess()) {
-                return CompletableFuture.completedFuture(new FirstEndorsement(endorser, answer.response()));
-            }
-            details.add(answer.detail());
-            return ask(calls, proposed, endorsers, next + 1, details);
-        });
+        List<ErrorDetail> details = new ArrayList<>();
+        return calls.<FirstEndorsement>askInTurn(endorsers, proposed, (endorser, answer) -> {
+                    if (answer.isSuccess()) {
+                        return Optional.of(new FirstEndorsement(endorser, answer.response()));
+                    }
+                    details.add(answer.detail());
+                    return Optional.empty();
+                })
+                .thenApply(first -> first.orElseThrow(() -> failure(details)));
     }
 
     static RuntimeException failure(List<ErrorDetail> details) {

@@ -1,6 +1,7 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.services.UnexpectedFailures;
 import io.grpc.Status;
@@ -47,5 +48,21 @@ final class GatewayErrors {
         return cause instanceof CancellationException
                 ? of(Status.Code.CANCELLED, "the call has ended")
                 : of(Status.Code.ABORTED, String.valueOf(cause.getMessage()));
+    }
+
+    /** Returns what the nodes have said, from an error of this class. */
+    static List<ErrorDetail> details(Throwable refusal) {
+        com.google.rpc.Status status = StatusProto.fromThrowable(refusal);
+        return status == null
+                ? List.of()
+                : status.getDetailsList().stream().map(GatewayErrors::unpack).toList();
+    }
+
+    private static ErrorDetail unpack(Any packed) {
+        try {
+            return packed.unpack(ErrorDetail.class);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("an error detail does not parse", e);
+        }
     }
 }

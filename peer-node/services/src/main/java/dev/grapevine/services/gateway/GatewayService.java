@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.services.Cancellation;
 import dev.grapevine.state.deliver.AddressOverride;
 import io.grpc.StatusRuntimeException;
@@ -27,24 +28,33 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
     private final Submissions submissions;
     private final CommitStatuses statuses;
     private final ChaincodeEvents events;
+    private final MembershipListener membership;
 
     /** @param overrides of the addresses of ordering nodes */
     public GatewayService(GatewayPorts ports, GatewayTimeouts timeouts, List<AddressOverride> overrides) {
-        RecentFailures failures = new RecentFailures();
-        RemoteCalls calls = new RemoteCalls(ports.connections(), failures, IncomingAnswers.ofProcess());
+        Connections connections = ports.connections();
+        RemoteCalls calls = new RemoteCalls(connections, IncomingAnswers.ofProcess());
         ProposalGate gate = new ProposalGate(ports.channels());
         LocalEndorser own = LocalEndorser.of(ports.endorser(), ports.address(), timeouts.endorsement());
         ProposalCalls proposals = new ProposalCalls(calls, own, timeouts.endorsement(), ports.executor());
-        EndorserDirectory directory = new EndorserDirectory(ports.peers(), own, failures, ports.clock());
+        EndorserDirectory directory = new EndorserDirectory(ports.peers(), own, connections, ports.clock());
         this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());
         PlanCache plans = new PlanCache(ports.planner(), ports.clock());
         this.submissions = new Submissions(
                 ports.channels(),
-                new Ordering(new Broadcast(ports.connections(), failures, timeouts.broadcast()), failures),
+                new Ordering(new Broadcast(connections, timeouts.broadcast()), connections),
                 overrides);
-        this.endorsing = new Endorsements(gate, directory, plans, proposals, submissions, own.node(), ports.executor());
+        OutageWait outages = new OutageWait(ports.executor(), System::nanoTime);
+        this.membership = new PeerEvents(connections, directory, outages);
+        this.endorsing =
+                new Endorsements(gate, directory, plans, proposals, submissions, outages, own.node(), ports.executor());
         this.statuses = new CommitStatuses(ports.channels());
         this.events = new ChaincodeEvents(ports.channels(), ports.executor(), ports.clock());
+    }
+
+    /** Returns the listener that must be told of the changes in the gossip membership. */
+    public MembershipListener membership() {
+        return membership;
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.grapevine.services.gateway;
 import io.grpc.Context;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +12,7 @@ import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
 
 /** Has a transaction accepted by as many ordering nodes as it takes. */
-record Ordering(Broadcast broadcast, RecentFailures failures) {
+record Ordering(Broadcast broadcast, Connections connections) {
     private static final SubmitResponse ACCEPTED = SubmitResponse.getDefaultInstance();
 
     /** @param commit begins to watch this peer's ledger for the transaction */
@@ -25,9 +24,7 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
         if (service.needsQuorum()) {
             return new Quorum(service, commit).ask(transaction);
         }
-        List<RemoteNode> nodes = new ArrayList<>(service.nodes());
-        Collections.shuffle(nodes);
-        return ask(failures.last(nodes, RemoteNode::address), 0, transaction, new ArrayList<>());
+        return new RaftSubmission(broadcast, connections, transaction, commit).start(service.nodes());
     }
 
     /** Connects to a BFT service ahead of a transaction, so that its copies reach all nodes at about the same time. */
@@ -35,29 +32,11 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
         service.nodes().forEach(broadcast::connect);
     }
 
-    /** Asks one node, and the next one if that cannot take it. */
-    private CompletableFuture<SubmitResponse> ask(
-            List<RemoteNode> nodes, int next, Envelope transaction, List<ErrorDetail> details) {
-        if (next == nodes.size()) {
-            throw GatewayErrors.of(Code.UNAVAILABLE, "no orderers could successfully process transaction", details);
-        }
-        return broadcast.send(nodes.get(next), transaction).thenCompose(outcome -> {
-            if (outcome.accepted()) {
-                return CompletableFuture.completedFuture(ACCEPTED);
-            }
-            if (outcome.result() == Broadcast.Result.REFUSED) {
-                throw GatewayErrors.of(Code.ABORTED, outcome.detail().getMessage());
-            }
-            details.add(outcome.detail());
-            return ask(nodes, next + 1, transaction, details);
-        });
-    }
-
     /**
      * The answers of all nodes, until there are enough of one kind. The leader may order a transaction before our copies have reached the
      * other nodes, which then refuse them as processed. They say the same of a transaction that they have dropped, so a quorum that needs
      * such refusals holds only once our ledger has the transaction. If it was new to no node, the client has submitted it twice and gets
-     * Fabric's error.
+     * Fabric's error. The ledger also decides if the quorum depends on responses that were lost.
      */
     private final class Quorum {
         private final OrderingService service;
@@ -66,6 +45,7 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
         private final List<ErrorDetail> details = new ArrayList<>();
         private int accepted;
         private int processed;
+        private int unanswered;
         private boolean wasNew;
         private boolean awaitsCommit;
 
@@ -78,7 +58,7 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
             // The others are to get it even when the client has its answer.
             Context.ROOT.run(() -> service.nodes().forEach(node -> {
                 CompletableFuture<Void> unused =
-                        broadcast.send(node, transaction).thenAccept(this::count);
+                        broadcast.send(node, transaction, () -> {}).thenAccept(this::count);
             }));
             return answer;
         }
@@ -90,13 +70,15 @@ record Ordering(Broadcast broadcast, RecentFailures failures) {
                 details.add(outcome.detail());
             }
             processed += outcome.result() == Broadcast.Result.PROCESSED ? 1 : 0;
-            wasNew |= outcome.result() == Broadcast.Result.TAKEN;
+            unanswered += outcome.result() == Broadcast.Result.FAILED && outcome.unanswered() ? 1 : 0;
+            wasNew |= outcome.result() == Broadcast.Result.TAKEN || outcome.unanswered();
             int nodes = service.nodes().size();
             if (accepted >= service.quorum()) {
                 answer.complete(ACCEPTED);
-            } else if (wasNew && accepted + processed >= service.quorum()) {
+            } else if (wasNew && accepted + processed + unanswered >= service.quorum()) {
                 awaitCommit();
-            } else if (details.size() - processed > nodes - service.quorum() || accepted + details.size() == nodes) {
+            } else if (details.size() - processed - unanswered > nodes - service.quorum()
+                    || accepted + details.size() == nodes) {
                 refuse();
             }
         }

@@ -12,12 +12,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 
 /**
  * Endorsement plans, each kept for a moment: making a plan goes through all peers and policies, and an application asks for the same few
- * plans again and again. No plan outlives the next block, which may change a policy.
+ * plans again and again. No plan outlives the next block, which may change a policy, or a change of the peers and their chaincodes.
  */
 final class PlanCache {
     private static final Duration MEMORY = Duration.ofSeconds(1);
@@ -28,7 +29,7 @@ final class PlanCache {
     private final Map<Question, Answer> kept = new ConcurrentHashMap<>();
 
     /** The interest may be as large as an endorser's response, so only its digest is kept. */
-    private record Question(ChannelId channel, long height, ByteString interest) {}
+    private record Question(ChannelId channel, long height, ByteString interest, long peersHash) {}
 
     private record Answer(Verdict<EndorsementPlan> plan, Instant time) {}
 
@@ -38,8 +39,11 @@ final class PlanCache {
     }
 
     Verdict<EndorsementPlan> plan(ServedChannel channel, List<VisiblePeer> peers, ChaincodeInterest interest) {
-        Question question =
-                new Question(channel.id(), channel.ledger().settledHeight(), Sha256.of(interest.toByteString()));
+        long peersHash = peers.stream()
+                .mapToLong(peer -> Objects.hash(peer.pkiId(), peer.chaincodes()))
+                .sum();
+        Question question = new Question(
+                channel.id(), channel.ledger().settledHeight(), Sha256.of(interest.toByteString()), peersHash);
         Answer known = kept.get(question);
         Instant now = clock.instant();
         if (known != null && now.isBefore(known.time().plus(MEMORY))) {

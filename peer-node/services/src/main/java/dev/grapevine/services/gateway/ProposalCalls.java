@@ -1,13 +1,17 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.chaincode.endorse.Purpose;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
-import io.grpc.Context;
+import dev.grapevine.services.gateway.failover.Attempts;
+import dev.grapevine.services.gateway.failover.ClientDeadline;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
 
 /**
@@ -16,28 +20,40 @@ import org.hyperledger.fabric.protos.peer.EndorserGrpc;
  * @param patience for one answer of an endorser
  */
 record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Executor executor) {
-    /** An endorser that is behind is asked again after so long, then after twice as long. */
-    private static final long FIRST_PAUSE_MILLIS = 10;
-    /** After this pause the endorser's answer is taken, stale or not: half a second in all. */
-    private static final long LAST_PAUSE_MILLIS = 320;
+    /** The waits for an endorser that is behind. After the last one, its response is accepted even if it is stale. */
+    private static final Backoff CATCH_UP = Backoff.doubling(Duration.ofMillis(10), Duration.ofMillis(320));
 
-    /** Never fails; the answer says what went wrong. An endorser that is behind this peer gets a moment to catch up. */
-    CompletableFuture<EndorserAnswer> ask(VisiblePeer endorser, Proposed proposed) {
+    private static final int MAX_WAITS = 6;
+
+    /**
+     * Never fails; the answer says what went wrong. An endorser that is behind this peer gets a moment to catch up.
+     *
+     * @param stalled run if another endorser should be tried meanwhile
+     */
+    CompletableFuture<EndorserAnswer> ask(VisiblePeer endorser, Proposed proposed, Runnable stalled) {
         return own.is(endorser)
                 ? own.ask(proposed.proposal(), Purpose.ENDORSEMENT)
-                : ask(RemoteNode.of(endorser, proposed.channel().config()), proposed, FIRST_PAUSE_MILLIS);
+                : ask(RemoteNode.of(endorser, proposed.channel().config()), proposed, stalled, 0);
     }
 
-    private CompletableFuture<EndorserAnswer> ask(RemoteNode endorser, Proposed proposed, long pause) {
+    private CompletableFuture<EndorserAnswer> ask(RemoteNode endorser, Proposed proposed, Runnable stalled, int waits) {
+        long sentAt = System.nanoTime();
         return calls.ask(
                         endorser,
                         EndorserGrpc.getProcessProposalMethod(),
                         proposed.proposal().signed(),
-                        patience)
+                        patience,
+                        stalled)
                 .handle((response, failure) -> EndorserAnswer.of(endorser, response, failure))
-                .thenCompose(answer -> pause > LAST_PAUSE_MILLIS || !isStale(answer, proposed)
-                        ? CompletableFuture.completedFuture(answer)
-                        : after(pause).thenCompose(now -> ask(endorser, proposed, 2 * pause)));
+                .thenCompose(answer -> {
+                    if (answer.isSuccess()) {
+                        calls.connections().times().note(endorser, sentAt);
+                    }
+                    return waits == MAX_WAITS || !isStale(answer, proposed)
+                            ? CompletableFuture.completedFuture(answer)
+                            : ClientDeadline.after(CATCH_UP.after(waits + 1), executor)
+                                    .thenCompose(now -> ask(endorser, proposed, stalled, waits + 1));
+                });
     }
 
     private static boolean isStale(EndorserAnswer answer, Proposed proposed) {
@@ -46,9 +62,11 @@ record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Ex
                 .isPresent();
     }
 
-    private CompletableFuture<Void> after(long millis) {
-        Executor inCall = Context.current().fixedContextExecutor(executor);
-        return CompletableFuture.runAsync(
-                () -> {}, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, inCall));
+    /** Asks one endorser after the other, as {@link Attempts#first} does. */
+    <R> CompletableFuture<Optional<R>> askInTurn(
+            List<VisiblePeer> endorsers,
+            Proposed proposed,
+            BiFunction<VisiblePeer, EndorserAnswer, Optional<R>> accept) {
+        return Attempts.first(endorsers, (endorser, stalled) -> ask(endorser, proposed, stalled), accept);
     }
 }

@@ -32,8 +32,8 @@ final class RecentFailures {
         }
     }
 
-    void forget(RemoteNode node) {
-        times.remove(node.address());
+    void forget(String address) {
+        times.remove(address);
     }
 
     private boolean has(String address) {

@@ -1,10 +1,12 @@
 package dev.grapevine.services.gateway;
 
+import com.google.protobuf.MessageLite;
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.node.server.BoundedAnswers;
+import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.NodeConnection;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -16,67 +18,74 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Asks another peer one thing: sends one request and takes one answer. */
-record RemoteCalls(Connections connections, RecentFailures failures, IncomingAnswers coming) {
+record RemoteCalls(Connections connections, IncomingAnswers coming) {
     private static final String TOO_LARGE = "the gateway has no memory left for its response";
 
     /**
      * Begins a call, which ends with the {@linkplain io.grpc.Context#current() context} that it is made in.
      *
      * @param patience for everything, connecting included
+     * @param stalled run if another peer should be tried meanwhile
      * @return fails with a {@link StatusRuntimeException} if there is no answer
      */
-    <Q, A> CompletableFuture<A> ask(RemoteNode node, MethodDescriptor<Q, A> method, Q request, Duration patience) {
+    <Q extends MessageLite, A> CompletableFuture<A> ask(
+            RemoteNode node, MethodDescriptor<Q, A> method, Q request, Duration patience, Runnable stalled) {
         long deadline = System.nanoTime() + patience.toNanos();
         CompletableFuture<A> answer = new CompletableFuture<>();
-        attempt(node, method, request, deadline, true, answer);
+        attempt(node, method, request, deadline, true, stalled, answer);
         return answer;
     }
 
-    private <Q, A> void attempt(
+    private <Q extends MessageLite, A> void attempt(
             RemoteNode node,
             MethodDescriptor<Q, A> method,
             Q request,
             long deadline,
             boolean mayRepeat,
+            Runnable stalled,
             CompletableFuture<A> answer) {
-        ManagedChannel channel;
+        RecentFailures failures = connections.failures();
+        NodeConnection.Use use;
         try {
-            channel = connections.to(node);
+            Duration overdue = ClientDeadline.overdue(Duration.ofNanos(deadline - System.nanoTime()));
+            use = connections.to(node).use(request.getSerializedSize(), overdue, stalled);
         } catch (IllegalArgumentException useless) {
             answer.completeExceptionally(
                     GatewayErrors.of(Status.Code.UNAVAILABLE, String.valueOf(useless.getMessage())));
             return;
         }
         AtomicReference<ClientCall<Q, A>> begun = new AtomicReference<>();
-        ClientCall<Q, A> call = channel.newCall(
-                BoundedAnswers.of(method),
-                CallOptions.DEFAULT
-                        .withDeadlineAfter(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
-                        .withStreamTracerFactory(coming.watch(node, () -> {
-                            failures.note(node, TOO_LARGE);
-                            Objects.requireNonNull(begun.get()).cancel(TOO_LARGE, null);
-                        })));
+        ClientCall<Q, A> call = use.channel()
+                .newCall(
+                        BoundedAnswers.of(method),
+                        CallOptions.DEFAULT
+                                .withDeadlineAfter(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+                                .withStreamTracerFactory(use.tracer())
+                                .withStreamTracerFactory(coming.watch(node, () -> {
+                                    failures.note(node, TOO_LARGE);
+                                    Objects.requireNonNull(begun.get()).cancel(TOO_LARGE, null);
+                                })));
         begun.set(call);
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
                     public void onMessage(A message) {
-                        failures.forget(node);
+                        failures.forget(node.address());
                         answer.complete(message);
                     }
 
                     @Override
                     public void onClose(Status status, Metadata trailers) {
+                        use.end(status);
                         if (answer.isDone()) {
                             return;
                         }
                         if (hasFailed(status, deadline)) {
-                            connections.drop(node, channel);
                             failures.note(node, Reasons.of(status));
                         }
                         // The connection may have ended since it was last used, and a new one will do.
                         if (mayRepeat && status.getCode() == Status.Code.UNAVAILABLE) {
-                            attempt(node, method, request, deadline, false, answer);
+                            attempt(node, method, request, deadline, false, stalled, answer);
                         } else {
                             answer.completeExceptionally(
                                     status.isOk()

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
@@ -34,7 +35,10 @@ import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Transaction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The policy of these tests wants one peer of either organisation. */
 class EndorseTest {
@@ -243,5 +247,53 @@ class EndorseTest {
         gateway.plans = (channel, peers, interest) -> Verdict.accepted(plan(Map.of("Org2MSP", 1)));
 
         assertThat(endorsers(endorse(proposal()))).containsExactly("two");
+    }
+
+    /** Adds a peer of Org2 that does not respond, and that gossip declares dead as soon as it is asked. */
+    private void dyingEndorser(CompletableFuture<ProposalResponse> response) throws IOException {
+        int index = gateway.ledger.peer.inChannel.size();
+        gateway.endorser(ORG2, 30, () -> {
+            gateway.membership.left(gateway.ledger.peer.inChannel.get(index).member());
+            return response.join();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Timeout(20)
+    void anEndorserThatGossipLosesIsReplacedDuringTheCall(boolean inItsGroup) throws Exception {
+        CompletableFuture<ProposalResponse> never = new CompletableFuture<>();
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        dyingEndorser(never);
+        gateway.endorser(inItsGroup ? ORG2 : ORG1, 10, () -> success("done", "two"));
+        gateway.endorser(ORG1, 5, () -> success("done", "three"));
+        gateway.plans = (channel, peers, interest) ->
+                Verdict.accepted(plan(Map.of("Org1MSP", 1, "Org2MSP", 1), Map.of("Org1MSP", 3)));
+
+        assertThat(endorsers(endorse(proposal()))).contains("one", "two").hasSize(inItsGroup ? 2 : 3);
+        never.complete(ProposalResponse.getDefaultInstance());
+    }
+
+    @Test
+    void theLateEndorsementOfAStalledPeerStillCounts() throws Exception {
+        CompletableFuture<ProposalResponse> late = new CompletableFuture<>();
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        dyingEndorser(late);
+        gateway.endorser(ORG2, 10, () -> {
+            late.complete(success("done", "two"));
+            return failure(500, "chaincode did not start", "");
+        });
+
+        assertThat(endorsers(endorse(proposal()))).containsExactly("one", "two");
+    }
+
+    @Test
+    void aCachedPlanDoesNotHideAPeerThatHasReturned() throws Exception {
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        gateway.lostEndorser(ORG2, 20);
+        refused(() -> endorse(proposal()));
+        gateway.endorser(ORG2, 20, () -> success("done", "two"));
+
+        assertThat(endorsers(endorse(proposal()))).containsExactly("one", "two");
     }
 }

@@ -25,13 +25,14 @@ class RemoteCallsTest {
 
     @AutoClose
     private final Connections connections = new Connections(
-            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
+            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), TestGateway.POLICY);
 
-    private final RemoteCalls calls = new RemoteCalls(connections, new RecentFailures(), new IncomingAnswers(1 << 20));
+    private final RemoteCalls calls = new RemoteCalls(connections, new IncomingAnswers(1 << 20));
 
     private CompletableFuture<ProposalResponse> ask(Loopback endorser) {
         RemoteNode node = new RemoteNode(endorser.address(), "peer0", TestGateway.ORG1, List.of());
-        return calls.ask(node, EndorserGrpc.getProcessProposalMethod(), SignedProposal.getDefaultInstance(), PATIENCE);
+        return calls.ask(
+                node, EndorserGrpc.getProcessProposalMethod(), SignedProposal.getDefaultInstance(), PATIENCE, () -> {});
     }
 
     private static Loopback endorser(int bytes) throws IOException {

@@ -3,10 +3,10 @@ package dev.grapevine.services.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.crypto.ModelledCrypto;
+import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.node.NodeResources;
@@ -19,7 +19,6 @@ import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.endorser.EndorserService;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,9 +49,11 @@ final class TestGateway implements AutoCloseable {
     static final ChannelId CHANNEL = RecordedChain.CHANNEL;
     static final MspId ORG1 = new MspId("Org1MSP");
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final ConnectionPolicy POLICY = new ConnectionPolicy(PATIENCE, PATIENCE, PATIENCE);
     static final MspId ORG2 = new MspId("Org2MSP");
 
     final RecordedLedger ledger;
+    final MembershipListener membership;
 
     /** The endorsers that were asked, in order. */
     final List<String> asked = new CopyOnWriteArrayList<>();
@@ -64,14 +65,14 @@ final class TestGateway implements AutoCloseable {
 
     private final NodeResources resources = NodeResources.create(1, 1);
     private final Connections connections = new Connections(
-            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), PATIENCE);
+            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), POLICY);
     private final List<Loopback> endorsers = new ArrayList<>();
     private final Loopback loopback;
 
     TestGateway(Path folder) throws IOException {
         ledger = new RecordedLedger(folder);
 
-        loopback = new Loopback(new GatewayService(
+        GatewayService service = new GatewayService(
                 new GatewayPorts(
                         ledger.channels,
                         ledger.peer,
@@ -88,7 +89,9 @@ final class TestGateway implements AutoCloseable {
                         resources.services(),
                         ((InstantSource) () -> now).withZone(ZoneOffset.UTC)),
                 new GatewayTimeouts(PATIENCE, PATIENCE),
-                List.of()));
+                List.of());
+        membership = service.membership();
+        loopback = new Loopback(service);
     }
 
     GatewayGrpc.GatewayBlockingStub client() {
@@ -182,26 +185,11 @@ final class TestGateway implements AutoCloseable {
         return new Refused(
                 refusal.getStatus().getCode(),
                 String.valueOf(refusal.getStatus().getDescription()),
-                details(refusal));
+                GatewayErrors.details(refusal));
     }
 
     /** An error as the client libraries show it. */
     record Refused(Status.Code code, String message, List<ErrorDetail> details) {}
-
-    static List<ErrorDetail> details(Throwable refusal) {
-        com.google.rpc.Status status = StatusProto.fromThrowable(refusal);
-        return status == null
-                ? List.of()
-                : status.getDetailsList().stream().map(TestGateway::unpack).toList();
-    }
-
-    private static ErrorDetail unpack(Any packed) {
-        try {
-            return packed.unpack(ErrorDetail.class);
-        } catch (InvalidProtocolBufferException e) {
-            throw new AssertionError(e);
-        }
-    }
 
     @Override
     public void close() {

@@ -1,0 +1,263 @@
+package dev.grapevine.services.gateway.failover;
+
+import dev.grapevine.comm.grpc.HealthCheck;
+import dev.grapevine.proto.time.Backoff;
+import io.grpc.ClientStreamTracer;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gateway's connection to one node, which is watched while calls wait on it. If nothing arrives for half a second, the node gets a
+ * {@link HealthCheck}. If that has no response for another second, the calls are told that they have stalled, and a second connection is tried.
+ * The first is replaced only if the second works, so a node that has merely paused gets no request twice. Safe from any thread.
+ */
+public final class NodeConnection {
+    /** Silence is counted in ticks, so that a pause of this process does not count against the node. */
+    private static final Duration TICK = Duration.ofMillis(250);
+
+    private static final int TICKS_UNTIL_CHECK = 2;
+    private static final int TICKS_UNTIL_STALLED = 6;
+
+    /** A health check may wait behind a large request, which is given the time that it takes at 1 Mbit/s. */
+    private static final int BYTES_PER_TICK = 32 << 10;
+
+    private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(1);
+    private static final Backoff SPARE_TIMEOUT = Backoff.doubling(Duration.ofSeconds(2), Duration.ofSeconds(4));
+
+    private final Supplier<ManagedChannel> dial;
+    private final Executor afterTick;
+    private final Consumer<String> failed;
+    private final Set<Use> uses = new HashSet<>();
+    private @Nullable ManagedChannel channel;
+    private @Nullable Spare spare;
+    private int spares;
+    private int silentTicks;
+    private boolean ticking;
+    private volatile boolean heard;
+
+    private final ClientStreamTracer.Factory tracer = new ClientStreamTracer.Factory() {
+        @Override
+        public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
+            return new ClientStreamTracer() {
+                @Override
+                public void inboundWireSize(long bytes) {
+                    heard = true;
+                }
+            };
+        }
+    };
+
+    /** A second connection, with whether the node has responded on it. The first connection has one more tick after that. */
+    private record Spare(ManagedChannel channel, CompletableFuture<Boolean> works) {}
+
+    /** @param failed told why the node should be avoided */
+    public NodeConnection(Supplier<ManagedChannel> dial, Executor executor, Consumer<String> failed) {
+        this.dial = dial;
+        this.afterTick = CompletableFuture.delayedExecutor(TICK.toMillis(), TimeUnit.MILLISECONDS, executor);
+        this.failed = failed;
+    }
+
+    /** One call on the connection. */
+    public final class Use {
+        private final ManagedChannel used;
+        private final int bytes;
+        private final long overdueAt;
+        private final Runnable stalled;
+        private boolean told;
+
+        private Use(ManagedChannel used, int bytes, Duration overdue, Runnable stalled) {
+            this.used = used;
+            this.bytes = bytes;
+            this.overdueAt = System.nanoTime() + overdue.toNanos();
+            this.stalled = stalled;
+        }
+
+        public ManagedChannel channel() {
+            return used;
+        }
+
+        /** Returns the tracer that the call must have, so that its response counts as a sign of life. */
+        public ClientStreamTracer.Factory tracer() {
+            return tracer;
+        }
+
+        /** Ends the watch. A channel that is unavailable is given up, so that the next call need not wait for gRPC's own backoff. */
+        public void end(Status status) {
+            synchronized (NodeConnection.this) {
+                uses.remove(this);
+                if (status.getCode() == Status.Code.UNAVAILABLE && used == channel) {
+                    release();
+                }
+            }
+        }
+    }
+
+    /** Returns the channel, which need not be connected yet. */
+    public synchronized ManagedChannel channel() {
+        if (channel == null) {
+            channel = dial.get();
+        }
+        return channel;
+    }
+
+    /**
+     * Begins to watch a call.
+     *
+     * @param bytes the size of the request
+     * @param overdue the time after which the call has stalled even if the node is alive
+     * @param stalled run at most once, when another node should be tried. The call continues
+     */
+    public synchronized Use use(int bytes, Duration overdue, Runnable stalled) {
+        Use use = new Use(channel(), bytes, overdue, stalled);
+        uses.add(use);
+        if (!ticking) {
+            ticking = true;
+            heard = false;
+            afterTick.execute(this::tick);
+        }
+        return use;
+    }
+
+    private void tick() {
+        List<Runnable> effects = new ArrayList<>();
+        try {
+            examine(effects);
+        } finally {
+            scheduleTick();
+        }
+        effects.forEach(Runnable::run);
+    }
+
+    /** A silence is followed up even if its clients have given up, or short deadlines would keep a dead connection for ever. */
+    private synchronized void scheduleTick() {
+        ticking = !uses.isEmpty() || silentTicks > 0;
+        if (ticking) {
+            afterTick.execute(this::tick);
+        }
+    }
+
+    /** Collects what calls other code in {@code effects}, which run without the lock. */
+    private synchronized void examine(List<Runnable> effects) {
+        ManagedChannel current = channel;
+        if (heard || current == null) {
+            heard = false;
+            endSilence();
+        } else if (++silentTicks == TICKS_UNTIL_CHECK) {
+            effects.add(() -> HealthCheck.send(current, CHECK_TIMEOUT, status -> {
+                if (isResponse(status)) {
+                    heard = true;
+                }
+            }));
+        } else if (silentTicks >= TICKS_UNTIL_STALLED + largestRequest() / BYTES_PER_TICK) {
+            failed.accept("no response to a health check");
+            effects.addAll(stall(use -> true));
+            trySpare(current, effects);
+        }
+        long now = System.nanoTime();
+        List<Runnable> overdue = stall(use -> now - use.overdueAt >= 0);
+        if (!overdue.isEmpty()) {
+            failed.accept("no response within half of the call's time");
+            effects.addAll(overdue);
+        }
+    }
+
+    private int largestRequest() {
+        return uses.stream().mapToInt(use -> use.bytes).max().orElse(0);
+    }
+
+    private static boolean isResponse(Status status) {
+        return switch (status.getCode()) {
+            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> false;
+            default -> true;
+        };
+    }
+
+    private synchronized List<Runnable> stall(Predicate<Use> which) {
+        List<Use> stalled =
+                uses.stream().filter(use -> !use.told && which.test(use)).toList();
+        stalled.forEach(use -> use.told = true);
+        return stalled.stream().map(use -> use.stalled).toList();
+    }
+
+    private void trySpare(ManagedChannel current, List<Runnable> effects) {
+        if (spare != null && spare.works().getNow(false)) {
+            channel = spare.channel();
+            spare = null;
+            endSilence();
+            // Its calls fail as unavailable, and are repeated on the new channel.
+            effects.add(current::shutdownNow);
+        } else if (uses.isEmpty()) {
+            release();
+            effects.add(current::shutdownNow);
+        } else if (spare == null || !spare.works().getNow(true)) {
+            closeSpare();
+            Spare next = new Spare(dial.get(), new CompletableFuture<>());
+            spare = next;
+            Duration timeout = SPARE_TIMEOUT.after(++spares);
+            effects.add(() -> HealthCheck.send(
+                    next.channel(),
+                    timeout,
+                    status -> afterTick.execute(() -> next.works().complete(isResponse(status)))));
+        }
+    }
+
+    private void endSilence() {
+        silentTicks = 0;
+        spares = 0;
+        closeSpare();
+    }
+
+    private void closeSpare() {
+        if (spare != null) {
+            spare.channel().shutdownNow();
+            spare = null;
+        }
+    }
+
+    /** Tells all waiting calls that they have stalled. */
+    public void stallAll() {
+        stall(use -> true).forEach(Runnable::run);
+    }
+
+    /** Makes the next call dial again, unless calls are waiting. Those find out whether the connection still works. */
+    public synchronized void releaseIfIdle() {
+        if (uses.isEmpty()) {
+            release();
+        }
+    }
+
+    /** Closes the channel once its calls have ended. */
+    public synchronized void release() {
+        ManagedChannel last = channel;
+        channel = null;
+        endSilence();
+        if (last != null) {
+            last.shutdown();
+        }
+    }
+
+    /** Closes the channel, and fails its calls. */
+    public void close() {
+        ManagedChannel last;
+        synchronized (this) {
+            last = channel;
+            release();
+        }
+        if (last != null) {
+            last.shutdownNow();
+        }
+    }
+}

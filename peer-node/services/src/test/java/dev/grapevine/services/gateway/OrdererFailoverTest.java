@@ -1,0 +1,108 @@
+package dev.grapevine.services.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grpc.Context;
+import io.grpc.Status.Code;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.hyperledger.fabric.protos.common.Status;
+import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The timeout of a call to an orderer is longer than any wait of these tests. */
+@Tag("slow")
+class OrdererFailoverTest extends OrderingFixture {
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+
+    private CompletableFuture<SubmitResponse> orderWithin(int seconds, RemoteNode... nodes) throws Exception {
+        return Context.current()
+                .withDeadlineAfter(seconds, TimeUnit.SECONDS, resources.netty().group())
+                .call(() -> order(false, nodes));
+    }
+
+    @Test
+    void aConnectionThatDiesSilentlyIsReplacedDuringTheCall() throws Exception {
+        try (Middlebox nat = new Middlebox(orderer(Status.SUCCESS, "").address())) {
+            order(false, node(nat.address())).join();
+            nat.forgetConnections();
+
+            assertThat(order(false, node(nat.address()))).succeedsWithin(LIMIT);
+            assertThat(received).hasSize(2);
+        }
+    }
+
+    @Test
+    void aDeadOrdererIsPassedOverAndThenTriedLast() throws Exception {
+        RemoteNode good = orderer(Status.SUCCESS, "");
+        try (Middlebox dead = new Middlebox(good.address())) {
+            dead.down = true;
+            connections.failures().note(good, "so that it is tried second");
+            assertThat(order(false, node(dead.address()), good)).succeedsWithin(LIMIT);
+            assertThat(connections.failures().last(List.of(node(dead.address()), good), RemoteNode::address))
+                    .startsWith(good);
+        }
+    }
+
+    @Test
+    void aSlowOrdererThatRespondsToHealthChecksGetsOneCopyAndOthersNone() throws Exception {
+        CompletableFuture<SubmitResponse> answer =
+                order(false, orderer(Status.UNKNOWN, ""), orderer(Status.UNKNOWN, ""));
+        firstReceived.join();
+
+        assertThatThrownBy(() -> answer.get(2500, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        assertThat(received).hasSize(1);
+    }
+
+    @Test
+    void aCommittedTransactionSucceedsThoughItsOrdererNeverResponds() throws Exception {
+        committed.complete(true);
+
+        assertThat(orderWithin(4, orderer(Status.UNKNOWN, ""))).succeedsWithin(LIMIT);
+    }
+
+    @Test
+    void aCommittedTransactionSucceedsThoughItsStreamBroke() throws Exception {
+        CompletableFuture<SubmitResponse> answer = order(false, orderer(Status.UNKNOWN, ""));
+        firstReceived.join();
+        streams.get(0).onError(Code.INTERNAL.toStatus().asException());
+        CompletableFuture.anyOf(answer, watchesLedger).join();
+        committed.complete(true);
+
+        assertThat(answer).succeedsWithin(LIMIT);
+    }
+
+    @Test
+    void aTransactionWhoseStreamBrokeFailsIfItIsNotCommitted() throws Exception {
+        RemoteNode orderer = orderer(Status.UNKNOWN, "");
+        CompletableFuture<SubmitResponse> answer = order(false, orderer);
+        firstReceived.join();
+        committed.completeExceptionally(new TimeoutException());
+        streams.get(0).onError(Code.INTERNAL.toStatus().asException());
+
+        assertFails(answer, Code.UNAVAILABLE, "no orderers", orderer);
+    }
+
+    @Test
+    void aSubmissionOutlastsARaftElection() throws Exception {
+        firstResponses.add(Status.SERVICE_UNAVAILABLE);
+
+        assertThat(orderWithin(60, orderer(Status.SUCCESS, "no Raft leader"))).succeedsWithin(LIMIT);
+        assertThat(received).hasSize(2);
+    }
+
+    @Test
+    void aCommittedTransactionSucceedsThoughTheResponsesOfItsQuorumWereLost() throws Exception {
+        committed.complete(true);
+        CompletableFuture<SubmitResponse> answer =
+                order(true, orderer(Status.SUCCESS, ""), orderer(Status.UNKNOWN, ""));
+        silentStream.join().onError(Code.INTERNAL.toStatus().asException());
+
+        assertThat(answer).succeedsWithin(LIMIT);
+    }
+}

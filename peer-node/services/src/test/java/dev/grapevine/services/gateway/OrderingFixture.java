@@ -1,0 +1,149 @@
+package dev.grapevine.services.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.services.Loopback;
+import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Status;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
+import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
+import org.junit.jupiter.api.AfterEach;
+
+/** Scripted orderers on the loopback interface, and the connections to them. */
+abstract class OrderingFixture {
+    static final Envelope TRANSACTION = Envelope.newBuilder()
+            .setPayload(ByteString.copyFromUtf8("a transaction"))
+            .build();
+    static final String KNOWN = "failed to submit request: request already exists";
+    static final String PROCESSED = "failed to submit request: request already processed";
+
+    final NodeResources resources = NodeResources.create(1, 1);
+    final Connections connections = new Connections(
+            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), TestGateway.POLICY);
+    private final List<Loopback> servers = new ArrayList<>();
+    final List<Envelope> received = new ArrayList<>();
+    final List<StreamObserver<BroadcastResponse>> streams = new CopyOnWriteArrayList<>();
+    final CompletableFuture<Boolean> firstReceived = new CompletableFuture<>();
+
+    final CompletableFuture<StreamObserver<BroadcastResponse>> silentStream = new CompletableFuture<>();
+    final CompletableFuture<Boolean> watchesLedger = new CompletableFuture<>();
+    final CompletableFuture<Boolean> committed = new CompletableFuture<>();
+
+    /** How the gateway has ended its first stream: true for good order. */
+    final CompletableFuture<Boolean> firstEnd = new CompletableFuture<>();
+
+    /** The statuses with which the orderers respond before they use their own. */
+    final Queue<Status> firstResponses = new ConcurrentLinkedQueue<>();
+
+    @AfterEach
+    void close() {
+        connections.close();
+        servers.forEach(Loopback::close);
+        resources.close();
+    }
+
+    /** An ordering node that gives everybody the same answer, or none. */
+    private final class Orderer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase {
+        private final Status status;
+        private final String info;
+
+        Orderer(Status status, String info) {
+            this.status = status;
+            this.info = info;
+        }
+
+        @Override
+        public StreamObserver<Envelope> broadcast(StreamObserver<BroadcastResponse> client) {
+            streams.add(client);
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(Envelope envelope) {
+                    synchronized (received) {
+                        received.add(envelope);
+                    }
+                    firstReceived.complete(true);
+                    if (status != Status.UNKNOWN) {
+                        client.onNext(BroadcastResponse.newBuilder()
+                                .setStatus(firstResponses.isEmpty() ? status : firstResponses.remove())
+                                .setInfo(info)
+                                .build());
+                    } else {
+                        silentStream.complete(client);
+                    }
+                }
+
+                @Override
+                public void onError(Throwable failure) {
+                    firstEnd.complete(false);
+                }
+
+                @Override
+                public void onCompleted() {
+                    firstEnd.complete(true);
+                    if (status != Status.UNKNOWN) {
+                        client.onCompleted();
+                    }
+                }
+            };
+        }
+    }
+
+    RemoteNode node(String address) {
+        return new RemoteNode(address, address, new MspId("OrdererMSP"), List.of());
+    }
+
+    RemoteNode orderer(Status status, String info) throws IOException {
+        Loopback server = new Loopback(new Orderer(status, info));
+        servers.add(server);
+        return node(server.address());
+    }
+
+    RemoteNode stopped() throws IOException {
+        RemoteNode node = orderer(Status.SUCCESS, "");
+        servers.remove(servers.size() - 1).close();
+        return node;
+    }
+
+    CompletableFuture<SubmitResponse> order(boolean needsQuorum, RemoteNode... nodes) {
+        return new Ordering(new Broadcast(connections, Duration.ofMinutes(1)), connections)
+                .order(new OrderingService(List.of(nodes), needsQuorum), TRANSACTION, () -> {
+                    watchesLedger.complete(true);
+                    return committed;
+                });
+    }
+
+    static void assertFails(CompletableFuture<?> answer, Code code, String text, RemoteNode... named) {
+        assertThatThrownBy(answer::join)
+                .isInstanceOf(CompletionException.class)
+                .cause()
+                .isInstanceOfSatisfying(StatusRuntimeException.class, refusal -> {
+                    assertThat(refusal.getStatus().getCode()).isEqualTo(code);
+                    assertThat(refusal.getStatus().getDescription()).contains(text);
+                    assertThat(GatewayErrors.details(refusal))
+                            .extracting(ErrorDetail::getAddress)
+                            .containsExactlyInAnyOrderElementsOf(Arrays.stream(named)
+                                    .map(RemoteNode::address)
+                                    .toList());
+                });
+    }
+}

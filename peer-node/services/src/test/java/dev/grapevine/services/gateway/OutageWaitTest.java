@@ -1,0 +1,68 @@
+package dev.grapevine.services.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.services.plan.EndorsementPlan;
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.Status.Code;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class OutageWaitTest {
+    private static final RemoteNode PEER = new RemoteNode("peer:7051", "peer", TestGateway.ORG1, List.of());
+
+    private final RuntimeException noEndorser = GatewayErrors.of(
+            Code.UNAVAILABLE,
+            EndorsementPlan.ofOrganisations(List.of("Org2MSP"), List.of())
+                    .rejection()
+                    .detail());
+
+    @AutoClose("shutdownNow")
+    private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
+
+    private final AtomicLong now = new AtomicLong();
+    private final OutageWait outages = new OutageWait(Runnable::run, now::get);
+
+    private boolean isRepeated(RuntimeException failure, long deadlineMillis) throws Exception {
+        AtomicBoolean failed = new AtomicBoolean();
+        return Context.current()
+                .withDeadlineAfter(deadlineMillis, TimeUnit.MILLISECONDS, timers)
+                .call(() -> outages.<Boolean>run(() -> failed.getAndSet(true)
+                        ? CompletableFuture.completedFuture(true)
+                        : CompletableFuture.failedFuture(failure)))
+                .exceptionally(error -> false)
+                .join();
+    }
+
+    @Test
+    void missingPeersAreAwaitedOnlySoonAfterALossAndWithinTheDeadline() throws Exception {
+        assertThat(isRepeated(noEndorser, 60_000)).isFalse();
+        outages.peerLost();
+        assertThat(isRepeated(noEndorser, 60_000)).isTrue();
+        assertThat(isRepeated(noEndorser, 400)).isFalse();
+        now.set(Duration.ofSeconds(16).toNanos());
+        assertThat(isRepeated(noEndorser, 60_000)).isFalse();
+    }
+
+    @Test
+    void anErrorOfTheChaincodeIsNotRepeated() throws Exception {
+        ErrorDetail unreachable = PEER.detail(GatewayErrors.describe(Status.UNAVAILABLE.asRuntimeException()));
+        outages.peerLost();
+        assertThat(isRepeated(FirstEndorsement.failure(List.of(unreachable)), 60_000))
+                .isTrue();
+        assertThat(isRepeated(
+                        FirstEndorsement.failure(List.of(unreachable, PEER.detail("chaincode response 500, no funds"))),
+                        60_000))
+                .isFalse();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.grapevine.services.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class ResponseTimesTest {
+    private final AtomicLong now = new AtomicLong();
+    private final ResponseTimes times = new ResponseTimes(now::get);
+
+    private Set<String> firstChoices() {
+        Set<String> first = new HashSet<>();
+        List<String> nodes = new ArrayList<>(List.of("near", "close", "far"));
+        for (int count = 0; count < 200; count++) {
+            times.sort(nodes, node -> node);
+            first.add(nodes.get(0));
+        }
+        return first;
+    }
+
+    @Test
+    void nearNodesShareTheLoadAndAFarOneIsMeasuredAgainAfterAMinute() {
+        for (int count = 0; count < 5; count++) {
+            assertThat(firstChoices()).hasSize(3);
+            Map.of("near", 2, "close", 15, "far", 120)
+                    .forEach((name, millis) ->
+                            times.note(new RemoteNode(name, name, TestGateway.ORG1, List.of()), -millis * 1_000_000L));
+        }
+        assertThat(firstChoices()).containsOnly("near", "close");
+        now.set(Duration.ofSeconds(61).toNanos());
+        assertThat(firstChoices()).hasSize(3);
+    }
+}
