@@ -57,7 +57,7 @@ class DrainedPeerTest {
     void aDrainedLeaderHandsOverAndReportsACommitAfterItsPortHasClosed() throws Exception {
         String address = TestNetwork.freeAddress();
         GossipPeer leaving = network.start(
-                network.options(0, address).with(Map.of("peer.shutdown.delay", "0s", "peer.shutdown.timeout", "8s")));
+                network.options(0, address).with(Map.of("peer.shutdown.delay", "1ms", "peer.shutdown.timeout", "8s")));
         leaving.join(network.genesis).join();
         eventually(() -> assertThat(leads(leaving)).isTrue());
         GossipPeer staying = network.start(network.options(1, TestNetwork.freeAddress(), address));

@@ -63,13 +63,11 @@ public final class ServiceKeys {
     }
 
     public static final Key<Duration> SHUTDOWN_DELAY = SECTION.duration("peer.shutdown.delay", "3s")
-            .trait(Key.Trait.MAY_BE_ZERO)
             .added(
                     "How long a [stopping peer](operations.md#stopping-and-restarting) keeps accepting calls while `/readyz` fails."
                             + " It applies only if `/readyz` was requested in the last minute.");
 
     public static final Key<Duration> SHUTDOWN_TIMEOUT = SECTION.duration("peer.shutdown.timeout", "4s")
-            .trait(Key.Trait.MAY_BE_ZERO)
             .added("How long a stopping peer waits for its calls to finish, after that delay.");
 
     private ServiceKeys() {}

@@ -1,12 +1,13 @@
 package dev.grapevine.peer.agreement;
 
 import dev.grapevine.channel.ChannelPeer;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Holds a peer back from comparisons while it or this peer is catching up. A comparison transfers whole blocks, which would compete with
@@ -14,12 +15,11 @@ import java.util.function.LongSupplier;
  */
 public final class LevelPeers {
     private static final int MOST_ANNOUNCEMENTS = 15;
-    private static final int REMEMBERED_PEERS = 10_000;
 
     /** The greater of two heights at some time. Heights are rarely equal on a busy channel, so reaching this one counts as level. */
     private record Goal(long height, long since) {}
 
-    private final Map<PkiId, Goal> goals = BoundedMap.ofLastUsed(REMEMBERED_PEERS);
+    private final Map<PkiId, Goal> goals = new HashMap<>();
     private final LongSupplier clock;
     private final long patience;
 
@@ -30,6 +30,8 @@ public final class LevelPeers {
     }
 
     public List<ChannelPeer> among(List<ChannelPeer> peers, long ownHeight) {
+        // A peer that returns has a new distance to cover.
+        goals.keySet().retainAll(peers.stream().map(ChannelPeer::pkiId).collect(Collectors.toSet()));
         return peers.stream()
                 .filter(peer -> admits(peer.pkiId(), peer.ledgerHeight(), ownHeight))
                 .toList();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LevelPeersTest {
@@ -30,5 +31,14 @@ class LevelPeersTest {
 
         assertThat(level.admits(PEER, -1, 4)).isTrue();
         assertThat(level.admits(PEER, 1, 4)).isTrue();
+    }
+
+    @Test
+    void aPeerThatWasAwayGetsANewGoal() {
+        assertThat(level.admits(PEER, 1, 4)).isFalse();
+
+        assertThat(level.among(List.of(), 8)).isEmpty();
+
+        assertThat(level.admits(PEER, 4, 8)).isFalse();
     }
 }
