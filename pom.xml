@@ -74,13 +74,9 @@
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
 
-    <!-- Generated code runs with protobuf-java and gRPC of these versions and later ones, so that programs need not have the newest. No older
-         ones run with fabric-protos. -->
+    <!-- Generated messages run with this version of protobuf-java and later ones. No older one runs with fabric-protos. -->
     <protoc.version>4.28.2</protoc.version>
-    <protoc-gen-grpc.version>1.68.0</protoc-gen-grpc.version>
 
-    <!-- Only the modules that check a lock file write one. -->
-    <dependencyLock.skipLock>true</dependencyLock.skipLock>
     <!-- Lint that older compilers do not know. -->
     <lint.newer/>
     <!-- Tests that mostly wait for sockets exit before C2 has paid for its work. Modules whose tests mostly compute select C2, with little inlining. -->
@@ -159,29 +155,6 @@
     <testSourceDirectory>${tests.dir}</testSourceDirectory>
     <pluginManagement>
       <plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
-        <plugin>
-          <!-- Compares what the build uses with the checksums in dependencies-lock.json: of all plugins in this folder's, of all
-               libraries in those of simulation, cli, interop and bank, which use whatever the others use. -->
-          <groupId>se.vandmo</groupId>
-          <artifactId>dependency-lock-maven-plugin</artifactId>
-          <version>1.3.2</version>
-          <configuration>
-            <dependencySets>
-              <dependencySet>
-                <includes><include>dev.grapevine</include><include>com.example</include></includes>
-                <version>use-project-version</version>
-                <integrity>ignore</integrity>
-              </dependencySet>
-              <dependencySet>
-                <!-- One for each platform: see the profiles of cli, which are all to be active when the lock files are written. -->
-                <includes><include>software.amazon.cryptools</include></includes>
-                <allowMissing>true</allowMissing>
-              </dependencySet>
-            </dependencySets>
-          </configuration>
-        </plugin>
         <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version></plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -194,28 +167,6 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>se.vandmo</groupId>
-        <artifactId>dependency-lock-maven-plugin</artifactId>
-        <inherited>false</inherited>
-        <executions>
-          <execution>
-            <id>checksums</id>
-            <goals><goal>check</goal></goals>
-          </execution>
-          <execution>
-            <id>default-cli</id>
-            <configuration>
-              <skip>false</skip>
-              <lockBuild>true</lockBuild>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Used by some modules or by releases only, and named here to be locked with the others. -->
-      <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId></plugin>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin>

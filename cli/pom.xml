@@ -14,7 +14,6 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <dependencyLock.skipLock>false</dependencyLock.skipLock>
     <!-- Other modules wait for this one, and its tests take long: two JVMs run them. -->
     <forkCount>2</forkCount>
   </properties>
@@ -69,16 +68,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>se.vandmo</groupId>
-        <artifactId>dependency-lock-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>checksums</id>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -75,13 +75,13 @@
         <executions>
           <execution>
             <id>default-test</id>
-            <configuration><excludes><exclude>**/PackagedCommandTest.java</exclude></excludes></configuration>
+            <configuration><excludes><exclude>**/Packaged*Test.java</exclude></excludes></configuration>
           </execution>
           <execution>
             <id>packaged-command</id>
             <phase>integration-test</phase>
             <goals><goal>test</goal></goals>
-            <configuration><includes><include>**/PackagedCommandTest.java</include></includes></configuration>
+            <configuration><includes><include>**/Packaged*Test.java</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

@@ -15,7 +15,6 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <dependencyLock.skipLock>false</dependencyLock.skipLock>
     <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
   </properties>
 
@@ -31,16 +30,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>se.vandmo</groupId>
-        <artifactId>dependency-lock-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>checksums</id>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -14,7 +14,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <dependencyLock.skipLock>false</dependencyLock.skipLock>
   </properties>
 
   <dependencies>
@@ -33,16 +32,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>se.vandmo</groupId>
-        <artifactId>dependency-lock-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>checksums</id>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

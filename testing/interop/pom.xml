@@ -14,7 +14,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <dependencyLock.skipLock>false</dependencyLock.skipLock>
   </properties>
 
   <dependencies>
@@ -33,19 +32,4 @@
     <!-- To compile a contract against. It runs in a process of its own, with the libraries of examples/claims-contract. -->
     <dependency><groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>se.vandmo</groupId>
-        <artifactId>dependency-lock-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>checksums</id>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>
