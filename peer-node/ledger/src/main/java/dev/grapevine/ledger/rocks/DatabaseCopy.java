@@ -3,23 +3,34 @@ package dev.grapevine.ledger.rocks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.rocksdb.LogFile;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies of an open database as it is at one moment. They consist of links to its files, the newest log included, which goes on growing:
  * its length at that moment is in the link's name, and the copy gets a log of its own before it is opened. So whoever writes waits neither for
- * what is in memory to be written into tables nor for a log to be copied.
+ * what is in memory to be written into tables nor for a log to be copied. On a file system without hard links, the writer waits until all files are copied.
  */
 public final class DatabaseCopy {
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseCopy.class);
     private static final String SHARED = ".log.";
+    /** A copy without links leaves this many bytes free for commits. */
+    private static final long RESERVE = 32L << 20;
+
+    private record SharedFile(Path source, Path target) {}
 
     private DatabaseCopy() {}
 
@@ -30,18 +41,11 @@ public final class DatabaseCopy {
         Files.createDirectories(begun);
         database.disableFileDeletions();
         try {
-            RocksDB.LiveFiles tables = database.getLiveFiles(false);
-            database.flushWal(false);
-            for (String name : tables.files) {
-                add(Path.of(database.getName() + name), begun, tables.manifestFileSize);
-            }
-            List<LogFile> logs = database.getSortedWalFiles();
-            for (LogFile log : logs) {
-                Path file = Path.of(database.getName() + log.pathName());
-                boolean isNewest = log.logNumber() == logs.get(logs.size() - 1).logNumber();
-                String name = file.getFileName() + (isNewest ? "." + log.sizeFileBytes() : "");
-                Files.createLink(begun.resolve(name), file);
-            }
+            share(sharedFiles(database, begun));
+        } catch (IOException e) {
+            // A partial copy would keep the disk full.
+            ChannelFolders.delete(begun);
+            throw e;
         } finally {
             database.enableFileDeletions();
         }
@@ -50,14 +54,61 @@ public final class DatabaseCopy {
         ChannelFolders.sync(Objects.requireNonNull(copy.getParent()));
     }
 
-    /** Tables never change. The index of them grows; the file that names it is small. Nobody reads the options. */
-    private static void add(Path file, Path copy, long sizeOfIndex) throws IOException {
-        Path target = copy.resolve(file.getFileName());
-        String name = file.getFileName().toString();
-        if (name.endsWith(".sst") || name.endsWith(".blob")) {
-            Files.createLink(target, file);
-        } else if (!name.startsWith("OPTIONS")) {
-            copy(file, target, name.startsWith("MANIFEST") ? sizeOfIndex : Files.size(file));
+    /** Copies the manifest and the file that names it, and returns the tables and logs. Nobody reads the options. */
+    private static List<SharedFile> sharedFiles(RocksDB database, Path copy) throws IOException, RocksDBException {
+        List<SharedFile> shared = new ArrayList<>();
+        RocksDB.LiveFiles live = database.getLiveFiles(false);
+        database.flushWal(false);
+        for (String path : live.files) {
+            Path file = Path.of(database.getName() + path);
+            String name = file.getFileName().toString();
+            if (name.endsWith(".sst") || name.endsWith(".blob")) {
+                shared.add(new SharedFile(file, copy.resolve(name)));
+            } else if (!name.startsWith("OPTIONS")) {
+                copy(file, copy.resolve(name), name.startsWith("MANIFEST") ? live.manifestFileSize : Files.size(file));
+            }
+        }
+        List<LogFile> logs = database.getSortedWalFiles();
+        for (LogFile log : logs) {
+            Path file = Path.of(database.getName() + log.pathName());
+            boolean isNewest = log.logNumber() == logs.get(logs.size() - 1).logNumber();
+            shared.add(new SharedFile(
+                    file, copy.resolve(file.getFileName() + (isNewest ? "." + log.sizeFileBytes() : ""))));
+        }
+        return shared;
+    }
+
+    private static void share(List<SharedFile> files) throws IOException {
+        for (int i = 0; i < files.size(); i++) {
+            try {
+                Files.createLink(files.get(i).target(), files.get(i).source());
+            } catch (FileSystemException | UnsupportedOperationException refusal) {
+                copyInstead(files.subList(i, files.size()), refusal);
+                return;
+            }
+        }
+    }
+
+    /** Java does not tell a file system without links from other failures. Those make the copy fail too. */
+    private static void copyInstead(List<SharedFile> files, Exception refusal) throws IOException {
+        long bytes = 0;
+        for (SharedFile file : files) {
+            bytes += Files.size(file.source());
+        }
+        long free = files.get(0).target().resolveSibling("").toFile().getUsableSpace();
+        if (free < bytes + RESERVE) {
+            throw new IOException("No space left on device: the ledger's files cannot be hard-linked, and a copy needs "
+                    + ((bytes + RESERVE) >> 20) + " MiB, of which " + (free >> 20) + " MiB are free");
+        }
+        LOG.warn(
+                "Commits pause while a ledger is copied, because its files cannot be hard-linked: bytes={} reason={}",
+                bytes,
+                refusal.toString());
+        for (SharedFile file : files) {
+            copy(file.source(), file.target(), Files.size(file.source()));
+            try (FileChannel written = FileChannel.open(file.target(), StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DatabaseCopyTest {
@@ -73,6 +76,30 @@ class DatabaseCopyTest {
         DatabaseCopy.complete(copy);
         try (BlockStore then = BlockStore.open(TestChain.CHANNEL, copy)) {
             assertThat(new Chain(then).verify().blocks()).isEqualTo(20);
+        }
+    }
+
+    /** Linux refuses a hard link to another file system. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void copiesTheFilesWhereTheyCannotBeLinked() throws Exception {
+        Path memory = Path.of("/dev/shm");
+        assumeTrue(Files.isWritable(memory) && !Files.getFileStore(memory).equals(Files.getFileStore(root)));
+        try (BlockStore store = BlockStore.open(TestChain.CHANNEL, chain)) {
+            append(store, 10);
+        }
+        Path elsewhere = Files.createTempDirectory(memory, "grapevine").resolve("chain");
+        try (BlockStore store = BlockStore.open(TestChain.CHANNEL, chain)) {
+            append(store, 10);
+            store.copyTo(elsewhere);
+            append(store, 10);
+
+            DatabaseCopy.complete(elsewhere);
+            try (BlockStore then = BlockStore.open(TestChain.CHANNEL, elsewhere)) {
+                assertThat(new Chain(then).verify().blocks()).isEqualTo(20);
+            }
+        } finally {
+            ChannelFolders.delete(elsewhere.getParent());
         }
     }
 
