@@ -51,6 +51,7 @@ public final class Grapevine {
     }
 
     public static void main(String[] arguments) {
+        HeapGrowth.watch();
         // bin/peer puts this word before its own arguments.
         if (arguments.length > 0 && arguments[0].equals("peer")) {
             System.exit(PeerProgram.execute(

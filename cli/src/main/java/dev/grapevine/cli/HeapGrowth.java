@@ -1,0 +1,67 @@
+package dev.grapevine.cli;
+
+import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
+import java.util.function.LongSupplier;
+
+/**
+ * Requests a full collection whenever the heap has grown, as the serial collector of Java 17 does by itself. That of Java 25 fills the old generation
+ * with garbage up to the heap limit first, and keeps the young generation at its initial size until then. A full collection leaves 40 % of the old
+ * generation free, so the next one does not follow at once.
+ */
+final class HeapGrowth {
+    private static final int LAST_UNAFFECTED_JAVA = 21;
+    /** A young collection may promote the weak reference instead of clearing it. */
+    private static final long TIMEOUT_MILLIS = 1000;
+
+    private final LongSupplier heapBytes;
+    private final Runnable collect;
+    private long lastBytes;
+
+    HeapGrowth(LongSupplier heapBytes, Runnable collect) {
+        this.heapBytes = heapBytes;
+        this.collect = collect;
+        this.lastBytes = heapBytes.getAsLong();
+    }
+
+    /** Watches the heap of this process until it exits. */
+    static void watch() {
+        if (Runtime.version().feature() > LAST_UNAFFECTED_JAVA) {
+            HeapGrowth growth = new HeapGrowth(Runtime.getRuntime()::totalMemory, HeapGrowth::collectIfSerial);
+            Thread thread = new Thread(growth::checkAfterEachCollection, "heap-growth");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    /** A weak reference reports collections without JMX, whose start would delay every short command. */
+    private void checkAfterEachCollection() {
+        ReferenceQueue<Object> cleared = new ReferenceQueue<>();
+        try {
+            while (true) {
+                Reference<Object> garbage = new WeakReference<>(new Object(), cleared);
+                cleared.remove(TIMEOUT_MILLIS);
+                garbage.clear();
+                check();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void check() {
+        if (heapBytes.getAsLong() > lastBytes) {
+            collect.run();
+        }
+        lastBytes = heapBytes.getAsLong();
+    }
+
+    private static void collectIfSerial() {
+        if (ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .anyMatch(collector -> collector.getName().equals("MarkSweepCompact"))) {
+            System.gc();
+        }
+    }
+}
