@@ -2,11 +2,12 @@ package dev.grapevine.node;
 
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.TlsProvider;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
@@ -47,7 +48,7 @@ final class ServerProbe {
 
     private static SslContext context(TlsCredentials own) {
         try {
-            return GrpcSslContexts.forClient()
+            return TlsProvider.configure(SslContextBuilder.forClient())
                     .keyManager(own.keyManager())
                     // Nothing is told to whoever answers.
                     .trustManager(InsecureTrustManagerFactory.INSTANCE)

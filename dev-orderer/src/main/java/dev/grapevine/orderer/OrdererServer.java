@@ -3,12 +3,12 @@ package dev.grapevine.orderer;
 import dev.grapevine.comm.grpc.Admission;
 import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.TlsProvider;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.server.ClientCertificates;
 import dev.grapevine.node.server.ListenFailure;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
-import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -53,7 +53,7 @@ public final class OrdererServer implements AutoCloseable {
         }
 
         private SslContext context() throws IOException {
-            SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forServer(own.keyManager()));
+            SslContextBuilder builder = TlsProvider.configure(SslContextBuilder.forServer(own.keyManager()));
             if (!clientRoots.isEmpty()) {
                 builder.trustManager(clientRoots).clientAuth(ClientAuth.REQUIRE);
             }

@@ -7,6 +7,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.TlsProvider;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.ChannelProfile;
@@ -26,7 +27,6 @@ import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.ChannelId;
 import io.grpc.Server;
-import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
@@ -109,7 +109,7 @@ final class ScratchNetwork {
                 .workerEventLoopGroup(resources.netty().group())
                 .channelType(resources.netty().server())
                 .directExecutor()
-                .sslContext(GrpcSslContexts.configure(
+                .sslContext(TlsProvider.configure(
                                 SslContextBuilder.forServer(credentials(tls).keyManager()))
                         .trustManager(tlsAuthority.certificate())
                         .clientAuth(ClientAuth.REQUIRE)

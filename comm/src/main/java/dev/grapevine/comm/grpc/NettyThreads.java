@@ -40,6 +40,7 @@ public record NettyThreads(EventLoopGroup group, Class<? extends Channel> client
     // too.
     @SuppressWarnings("deprecation")
     public static NettyThreads create(int threads, Thread.UncaughtExceptionHandler faults) {
+        TlsProvider.select();
         ThreadFactory daemons = new DefaultThreadFactory("grapevine-net", true);
         ThreadFactory watched = task -> {
             Thread thread = daemons.newThread(task);

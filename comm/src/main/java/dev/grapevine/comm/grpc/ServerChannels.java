@@ -3,7 +3,6 @@ package dev.grapevine.comm.grpc;
 import com.google.protobuf.ByteString;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
-import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
@@ -39,7 +38,7 @@ public final class ServerChannels {
     public static SslContext mutualTls(TlsCredentials own, X509Certificate ca, Predicate<ByteString> issued)
             throws SSLException {
         X509TrustManager anchored = TlsTrust.manager(List.of(ca));
-        return GrpcSslContexts.configure(SslContextBuilder.forServer(own.keyManager()))
+        return TlsProvider.configure(SslContextBuilder.forServer(own.keyManager()))
                 .trustManager(new EngineTrust() {
                     @Override
                     public void checkClientTrusted(X509Certificate[] chain, String authType)

@@ -1,6 +1,5 @@
 package dev.grapevine.comm.grpc;
 
-import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -80,7 +79,7 @@ final class TlsContexts {
 
     private static SslContext build(SslContextBuilder builder, boolean java) {
         try {
-            SslContext context = (java ? withJava(builder) : GrpcSslContexts.configure(builder))
+            SslContext context = (java ? withJava(builder) : TlsProvider.configure(builder))
                     .protocols(VERSIONS)
                     .sessionCacheSize(1)
                     .sessionTimeout(1)
