@@ -89,6 +89,7 @@ public final class NodeResources implements AutoCloseable {
             throw new IllegalArgumentException("a node needs at least one network thread and one worker, not "
                     + networkThreads + " and " + workerThreads);
         }
+        OldLibraries.report();
         Libraries.checkGrpc();
         MemoryWatch memory = new MemoryWatch();
         return new NodeResources(memory, NettyThreads.create(networkThreads, memory), workerThreads);

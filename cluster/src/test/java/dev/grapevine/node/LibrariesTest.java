@@ -91,4 +91,16 @@ class LibrariesTest {
                             "has grpc-api-", ", grpc-netty-shaded-", "needs gRPC 1.69.0", "grapevine-bom");
         }
     }
+
+    @Test
+    void otherOldLibrariesAreNamedByTheirJars() {
+        assertThat(OldLibraries.find(name -> "jar:nested:/app.jar/!BOOT-INF/lib/guava-31.1-jre.jar!/" + name))
+                .containsExactly("library=guava version=31.1 minimum=32.0.1");
+        assertThat(OldLibraries.find(name -> "jar:file:/lib/rocksdbjni-9.7.3.jar!/" + name))
+                .containsExactly("library=rocksdbjni version=9.7.3 minimum=11.8.1");
+        assertThat(OldLibraries.find(name -> "jar:file:/lib/guava-32.0.1-android.jar!/" + name))
+                .isEmpty();
+        assertThat(OldLibraries.find(name -> "jar:file:/guava-1/shaded-1.0.jar!/" + name))
+                .isEmpty();
+    }
 }

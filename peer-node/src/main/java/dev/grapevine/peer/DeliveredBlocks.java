@@ -1,6 +1,5 @@
 package dev.grapevine.peer;
 
-import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.TlsTrust;
@@ -97,10 +96,11 @@ final class DeliveredBlocks implements BlockSupply, AutoCloseable {
         peers.removeAll(List.of(discovery.endpoint(), discovery.externalEndpoint()));
         List<OrdererEndpoint> orderers =
                 AddressOverride.apply(options.settings().deliver().addressOverrides(), OrdererEndpoint.of(config));
-        return Streams.concat(
+        return Stream.of(
                         Stream.ofNullable(helpful),
                         peers.stream().map(address -> new Node(address, roots, false)),
                         orderers.stream().map(orderer -> new Node(orderer.address(), orderer.tlsRoots(), true)))
+                .flatMap(nodes -> nodes)
                 .distinct()
                 .toList();
     }

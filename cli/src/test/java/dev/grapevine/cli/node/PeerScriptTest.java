@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.net.URI;
@@ -153,7 +152,7 @@ class PeerScriptTest {
 
     @Test
     void doesNotStartWithAnUnusableTemporaryDirectory() throws Exception {
-        MoreFiles.deleteRecursively(prepareGoPeer(Ports.free()), RecursiveDeleteOption.ALLOW_INSECURE);
+        PrivateFiles.deleteTree(prepareGoPeer(Ports.free()));
         Path absent = folder.resolve("absent");
 
         Process process = start(

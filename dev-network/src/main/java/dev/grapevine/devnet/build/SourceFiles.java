@@ -1,9 +1,10 @@
 package dev.grapevine.devnet.build;
 
+import static com.google.common.io.Files.asByteSource;
+
 import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
-import com.google.common.io.MoreFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -87,7 +88,7 @@ public final class SourceFiles {
             return Optional.of(new Version(
                     attributes.lastModifiedTime(),
                     attributes.size(),
-                    MoreFiles.asByteSource(file).hash(Hashing.sha256())));
+                    asByteSource(file.toFile()).hash(Hashing.sha256())));
         } catch (IOException removedOrUnreadable) {
             return Optional.empty();
         }

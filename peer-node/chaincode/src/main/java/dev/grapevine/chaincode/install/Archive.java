@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.install;
 
-import com.google.common.io.MoreFiles;
+import static com.google.common.io.Files.asByteSource;
+
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Sha256;
 import java.io.FilterInputStream;
@@ -72,7 +73,7 @@ public final class Archive {
 
         /** A part of a file that does not change. */
         public static Packed of(Path file, long offset, long size) {
-            return new Packed(size, MoreFiles.asByteSource(file).slice(offset, size)::openBufferedStream);
+            return new Packed(size, asByteSource(file.toFile()).slice(offset, size)::openBufferedStream);
         }
 
         public ByteString sha256() throws IOException {

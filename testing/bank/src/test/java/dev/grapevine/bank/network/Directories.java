@@ -1,10 +1,8 @@
 package dev.grapevine.bank.network;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
+import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Removes what a long run no longer needs. */
@@ -14,9 +12,7 @@ public final class Directories {
     /** Deletes a directory with its contents, if it exists. */
     public static void delete(Path directory) {
         try {
-            if (Files.exists(directory)) {
-                MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
-            }
+            PrivateFiles.deleteTree(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
