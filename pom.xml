@@ -283,6 +283,7 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>
         <configuration>
+          <lineEndings>UNIX</lineEndings>
           <java>
             <includes><include>src/**/*.java</include></includes>
             <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>

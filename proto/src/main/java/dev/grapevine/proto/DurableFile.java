@@ -1,6 +1,7 @@
 package dev.grapevine.proto;
 
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -42,9 +43,15 @@ public record DurableFile(Path path) {
             throw e;
         }
         Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        // After a power cut the new name is there only if the folder was synced, too.
-        try (FileChannel folder = FileChannel.open(path.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-            folder.force(true);
+        syncDirectory(path.toAbsolutePath().resolveSibling(""));
+    }
+
+    /** Makes the names in a directory survive a power cut. It does nothing on Windows, where Java cannot open a directory. */
+    public static void syncDirectory(Path directory) throws IOException {
+        if (File.separatorChar == '/') {
+            try (FileChannel open = FileChannel.open(directory, StandardOpenOption.READ)) {
+                open.force(true);
+            }
         }
     }
 

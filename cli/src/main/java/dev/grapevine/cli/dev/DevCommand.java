@@ -7,8 +7,8 @@ import dev.grapevine.cli.node.Signals;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.devnet.contract.RunningContract;
-import dev.grapevine.devnet.layout.ClientFiles;
 import dev.grapevine.devnet.layout.Layout;
+import dev.grapevine.devnet.layout.Shell;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
@@ -139,8 +139,10 @@ public final class DevCommand implements Runnable {
     }
 
     private static String usage(Layout layout, ChannelId channel, String goal, String command) {
-        return "To " + goal + ", run this in another terminal:\n  . "
-                + ClientFiles.forShell(layout.variables(layout.members(channel).get(0))) + "\n  grapevine " + command;
+        return "To " + goal + ", run this in another terminal:\n  "
+                + Shell.local()
+                        .get(0)
+                        .load(layout.variables(layout.members(channel).get(0))) + "\n  grapevine " + command;
     }
 
     private void print(String text) {

@@ -16,7 +16,7 @@ final class GoToolchain implements Toolchain {
 
     @Override
     public List<String> build(Workspace workspace, boolean changed) throws IOException {
-        Path binary = workspace.output().resolve("chaincode");
+        Path binary = workspace.output().resolve(Executables.LOCAL.binary("chaincode"));
         workspace.run("go", "build", "-o", binary.toString());
         if (!Files.isExecutable(binary)) {
             throw new IOException(

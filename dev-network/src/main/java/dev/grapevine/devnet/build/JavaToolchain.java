@@ -44,7 +44,7 @@ public final class JavaToolchain implements Toolchain {
         }
         return jar.orElseThrow(() -> new IOException("the build has left no jar with a Main-Class in " + outputs
                         + "; set it to org.hyperledger.fabric.contract.ContractRouter in the manifest"))
-                .commandFor(workspace.output().resolve("chaincode.jar"));
+                .commandFor(workspace.output());
     }
 
     private static void compile(Workspace workspace) throws IOException {
@@ -59,7 +59,9 @@ public final class JavaToolchain implements Toolchain {
     }
 
     private static String tool(Workspace workspace, String name) {
-        return Files.isExecutable(workspace.sources().resolve(name + "w")) ? "./" + name + "w" : name;
+        return Executables.LOCAL
+                .ofProject(workspace.sources(), name + "w")
+                .orElseGet(() -> Executables.LOCAL.installed(name));
     }
 
     @Override

@@ -42,17 +42,18 @@ final class NodeToolchain implements Toolchain {
         Path manifest = workspace.sources().resolve(MANIFEST);
         GoJson scripts = GoJson.parse(manifest.toString(), ByteString.copyFrom(Files.readAllBytes(manifest)))
                 .field("scripts");
+        String npm = Executables.LOCAL.installed("npm");
         if (needsInstall(manifest)) {
-            workspace.run("npm", "install", "--no-audit", "--no-fund");
+            workspace.run(npm, "install", "--no-audit", "--no-fund");
         }
         if (!scripts.field("build").string().isEmpty()) {
-            workspace.run("npm", "run", "build");
+            workspace.run(npm, "run", "build");
         }
+        Path shim = workspace.sources().resolve(Executables.LOCAL.windows() ? SHIM + ".cmd" : SHIM);
         // Fabric runs "npm start". Without npm in between, a reload is much quicker.
-        return USUAL_START.matcher(scripts.field("start").string()).matches()
-                        && Files.exists(workspace.sources().resolve(SHIM))
-                ? List.of(workspace.sources().resolve(SHIM).toString(), "start")
-                : List.of("npm", "start", "--silent", "--");
+        return USUAL_START.matcher(scripts.field("start").string()).matches() && Files.exists(shim)
+                ? List.of(shim.toString(), "start")
+                : List.of(npm, "start", "--silent", "--");
     }
 
     /** Dependencies that another package manager has installed lack npm's record, and are left alone. */

@@ -18,7 +18,9 @@ public record ClientFiles(Layout layout, Organisation organisation) {
     private static final int CA_DISTANCE = 3;
 
     public void write() throws IOException {
-        Files.writeString(layout.variables(organisation), variables());
+        for (Shell shell : Shell.local()) {
+            Files.writeString(shell.file(layout.variables(organisation)), shell.script(variables()));
+        }
         Map<String, Object> profile = profile();
         String name = "connection-" + organisation.name().toLowerCase(Locale.ROOT);
         Files.write(organisation.directory().resolve(name + ".json"), JsonText.of(profile));
@@ -26,7 +28,7 @@ public record ClientFiles(Layout layout, Organisation organisation) {
         writeWallet();
     }
 
-    private String variables() {
+    private Map<String, Object> variables() {
         Map<String, Object> variables = new LinkedHashMap<>();
         variables.put("CORE_PEER_ADDRESS", organisation.endpoint());
         variables.put("CORE_PEER_LOCALMSPID", organisation.mspId());
@@ -47,15 +49,7 @@ public record ClientFiles(Layout layout, Organisation organisation) {
                 "CERT_DIRECTORY_PATH", organisation.user(Organisation.USER).resolve("msp/signcerts"));
         variables.put("KEY_DIRECTORY_PATH", organisation.user(Organisation.USER).resolve("msp/keystore"));
         variables.put("TLS_CERT_PATH", organisation.tlsCa());
-        StringBuilder text = new StringBuilder("unset GRAPEVINE_IDENTITY\n");
-        variables.forEach((name, value) -> text.append("export " + name + "=" + forShell(value) + "\n"));
-        return text.toString();
-    }
-
-    /** Quotes a value for a POSIX shell, if it needs that. */
-    public static String forShell(Object value) {
-        String text = value.toString();
-        return text.matches("[\\w@:./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return variables;
     }
 
     /** No CA runs. The profile names one because applications on the older SDKs look it up even if their wallet is filled. */

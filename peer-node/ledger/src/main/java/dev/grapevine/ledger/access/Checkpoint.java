@@ -1,15 +1,14 @@
 package dev.grapevine.ledger.access;
 
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Stores in a file how far an application has processed a stream. Use one checkpoint for each stream, and acknowledge
@@ -60,19 +59,8 @@ public final class Checkpoint {
         if (element.next().compareTo(next) <= 0) {
             return;
         }
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(
-                    fresh,
-                    element.next() + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.SYNC);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            try (FileChannel folder = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-                folder.force(true);
-            }
+            new DurableFile(file).replace((element.next() + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the checkpoint " + file, e);
         }

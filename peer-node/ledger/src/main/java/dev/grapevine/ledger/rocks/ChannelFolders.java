@@ -1,14 +1,13 @@
 package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -166,9 +165,7 @@ public final class ChannelFolders {
 
     /** A name in a folder survives a power cut only once the folder itself is synced. */
     public static void sync(Path folder) throws IOException {
-        try (FileChannel open = FileChannel.open(folder, StandardOpenOption.READ)) {
-            open.force(true);
-        }
+        DurableFile.syncDirectory(folder);
     }
 
     public static void delete(Path folder) throws IOException {
