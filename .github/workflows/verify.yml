@@ -10,13 +10,41 @@ permissions:
 
 jobs:
   verify:
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [ubuntu-24.04, ubuntu-24.04-arm]
+        java: [17, 21, 25]
+        include:
+          - {system: macos-latest, java: 25}
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: ${{ matrix.java }}
           cache: maven
       - run: .ci/run
+
+  # Windows is for development: the command, the JUnit extension and the cluster library.
+  windows:
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
+    runs-on: windows-latest
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: cmd
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: .\grapevine.cmd --version
+      - run: mvn --batch-mode --no-transfer-progress -pl examples/claims-contract -am package "-Dtest=ClaimsTest,ClusterTest" -Dsurefire.failIfNoSpecifiedTests=false
