@@ -21,7 +21,8 @@ final class Lifeline {
 
     /** Returns a command whose processes are killed when its input is closed, as it is when this JVM ends in any way. */
     static List<String> around(List<String> command) {
-        return Files.isExecutable(SHELL)
+        // On Windows the path is relative to the current drive.
+        return SHELL.isAbsolute() && Files.isExecutable(SHELL)
                 ? Stream.concat(Stream.of(SHELL.toString(), "-c", SCRIPT, "sh"), command.stream())
                         .toList()
                 : command;
