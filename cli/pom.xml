@@ -125,7 +125,7 @@
 
   <profiles>
     <profile>
-      <id>release</id>
+      <id>sbom</id>
       <build>
         <plugins>
           <plugin>
@@ -140,7 +140,8 @@
                   <projectType>application</projectType>
                   <skipNotDeployed>false</skipNotDeployed>
                   <outputFormat>json</outputFormat>
-                  <outputName>grapevine-sbom</outputName>
+                  <outputName>sbom</outputName>
+                  <includeLicenseText>true</includeLicenseText>
                 </configuration>
               </execution>
             </executions>

@@ -20,9 +20,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The compose file and the Kubernetes manifests fit the image that config/image/pom.xml describes, and the command in it. */
+/** The compose file and the Kubernetes manifests fit the image that config/image/config.json describes, and the command in it. */
 class ContainersTest {
-    private static final String IMAGE = Manifests.text("image/pom.xml");
+    private static final JsonNode IMAGE = Manifests.one("image/config.json");
+    private static final List<String> PORTS = IMAGE.get("ExposedPorts")
+            .propertyStream()
+            .map(port -> port.getKey().replace("/tcp", ""))
+            .toList();
     private static final JsonNode SERVICES =
             Manifests.one("compose/compose.yaml").get("services");
     private static final JsonNode POD =
@@ -33,18 +37,12 @@ class ContainersTest {
     @TempDir
     private Path folder;
 
-    /** The texts in an element of the image's description, or in its children. */
-    private static List<String> ofImage(String element) {
-        String inside = IMAGE.substring(IMAGE.indexOf("<" + element + ">"), IMAGE.indexOf("</" + element + ">"));
-        return List.of(inside.replaceAll("<[^>]+>", " ").strip().split("\\s+"));
-    }
-
     private static String dataFolder() {
-        return ofImage("workingDirectory").get(0);
+        return IMAGE.get("WorkingDir").asText();
     }
 
     private static String coreYaml() {
-        return ofImage("args").get(3);
+        return texts(IMAGE.get("Cmd")).get(3);
     }
 
     private static Stream<JsonNode> peers() {
@@ -58,8 +56,7 @@ class ContainersTest {
         assertThat(node.fileSystemPath()).isEqualTo(Path.of(dataFolder()));
         assertThat(List.of(
                         node.listenAddress(), node.operations().listenAddress().orElseThrow()))
-                .isEqualTo(
-                        ofImage("ports").stream().map(port -> "0.0.0.0:" + port).toList());
+                .isEqualTo(PORTS.stream().map(port -> "0.0.0.0:" + port).toList());
     }
 
     private void makeCertificates() {
@@ -80,12 +77,12 @@ class ContainersTest {
 
     @Test
     void theCommandTakesTheArgumentsOfAllContainers() {
-        assertThat(texts(CONTAINER.get("args"))).isEqualTo(ofImage("args"));
+        assertThat(texts(CONTAINER.get("args"))).isEqualTo(texts(IMAGE.get("Cmd")));
         assertThat(SERVICES.findValues("command")).allSatisfy(command -> CommandRun.parse(texts(command)));
         assertThat(peers()).hasSize(2).allSatisfy(peer -> {
             List<String> check = texts(peer.at("/healthcheck/test"));
             int jar = check.indexOf("-jar") + 1;
-            assertThat(ofImage("entrypoint")).contains(check.get(1), check.get(jar));
+            assertThat(texts(IMAGE.get("Entrypoint"))).contains(check.get(1), check.get(jar));
             CommandRun.parse(check.subList(jar + 1, check.size()));
         });
     }
@@ -115,14 +112,12 @@ class ContainersTest {
             assertFitsTheImage(Manifests.text("compose/core.yaml"), environment);
 
             assertThat(environment.keySet()).isSubsetOf(variables());
-            assertThat(SERVICES.get(environment
-                            .get("CORE_PEER_ADDRESS")
-                            .replace(":" + ofImage("ports").get(0), "")))
+            assertThat(SERVICES.get(environment.get("CORE_PEER_ADDRESS").replace(":" + PORTS.get(0), "")))
                     .isEqualTo(peer);
             assertThat(peer.at("/configs/0/target").asText()).isEqualTo(coreYaml());
             assertThat(texts(peer.get("ports")))
                     .map(ports -> ports.replaceAll(".*:", ""))
-                    .isEqualTo(ofImage("ports"));
+                    .isEqualTo(PORTS);
             assertThat(texts(peer.get("volumes")))
                     .map(volume -> volume.split(":", -1)[1])
                     .containsExactly("/material", dataFolder());
@@ -152,8 +147,8 @@ class ContainersTest {
 
         assertFitsTheImage(yaml.replace(mounts.get("identity").toString(), folder.toString()), Map.of());
         assertThat(POD.at("/securityContext/runAsUser") + ":" + POD.at("/securityContext/fsGroup"))
-                .isEqualTo(ofImage("user").get(0));
-        assertThat(CONTAINER.findValuesAsText("containerPort")).isEqualTo(ofImage("ports"));
+                .isEqualTo(IMAGE.get("User").asText());
+        assertThat(CONTAINER.findValuesAsText("containerPort")).isEqualTo(PORTS);
         assertThat(mounts)
                 .containsEntry("data", Path.of(dataFolder()))
                 .containsEntry("config", Path.of(coreYaml()).getParent())
