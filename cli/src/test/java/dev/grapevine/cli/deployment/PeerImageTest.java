@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -352,9 +353,10 @@ class PeerImageTest {
         List<Envelope> filler = List.of(Envelope.newBuilder()
                 .setPayload(ByteString.copyFrom(new byte[1 << 20]))
                 .build());
+        ByteString codes = ByteString.copyFrom(new byte[] {TxValidationCode.BAD_PAYLOAD_VALUE});
         int blocks = Integer.getInteger("peer.blocks", 2500);
         for (int block = 0; block < blocks; block++) {
-            chain.append(filler);
+            chain.append(chain.next(filler), codes, ByteString.EMPTY);
         }
         long begun = System.nanoTime();
         Container container =
