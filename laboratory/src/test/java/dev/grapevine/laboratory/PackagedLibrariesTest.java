@@ -27,10 +27,13 @@ class PackagedLibrariesTest {
 
     @Test
     void theLockHasExactlyTheShippedLibraries() throws IOException {
-        Set<String> lines = new TreeSet<>(Comparator.comparing(PackagedLibrariesTest::fileName).thenComparing(Comparator.naturalOrder()));
+        Set<String> lines = new TreeSet<>(
+                Comparator.comparing(PackagedLibrariesTest::fileName).thenComparing(Comparator.naturalOrder()));
         addLibraries(Checkout.path("cli/target/grapevine.jar"), lines);
         addLibraries(Checkout.path("cli/target/demo/claims-contract.jar"), lines);
-        Files.readAllLines(LOCK).stream().filter(line -> line.contains(PER_PLATFORM)).forEach(lines::add);
+        Files.readAllLines(LOCK).stream()
+                .filter(line -> line.contains(PER_PLATFORM))
+                .forEach(lines::add);
         if (Boolean.getBoolean("generate")) {
             Files.writeString(LOCK, String.join("\n", lines) + "\n");
         }
@@ -42,7 +45,9 @@ class PackagedLibrariesTest {
 
     @Test
     void theDemoHasTheBouncyCastleOfTheCommand() throws IOException {
-        List<String> names = Files.readAllLines(LOCK).stream().map(PackagedLibrariesTest::fileName).toList();
+        List<String> names = Files.readAllLines(LOCK).stream()
+                .map(PackagedLibrariesTest::fileName)
+                .toList();
 
         assertThat(names).filteredOn(name -> name.startsWith("bcprov-")).hasSize(1);
     }
@@ -50,7 +55,8 @@ class PackagedLibrariesTest {
     /** The manifest names the libraries. The directory may also hold those of earlier builds. */
     private static void addLibraries(Path application, Collection<String> lines) throws IOException {
         try (JarFile jar = new JarFile(application.toFile())) {
-            for (String name : Splitter.on(' ').split(jar.getManifest().getMainAttributes().getValue("Class-Path"))) {
+            for (String name :
+                    Splitter.on(' ').split(jar.getManifest().getMainAttributes().getValue("Class-Path"))) {
                 if (!name.startsWith("lib/grapevine-")) {
                     Path library = application.resolveSibling(name);
                     lines.add(Hashing.sha256().hashBytes(Files.readAllBytes(library)) + "  " + library.getFileName());
