@@ -90,6 +90,8 @@ class PlatformTest {
                         .toList())
                 .directory(root.toFile())
                 .redirectErrorStream(true);
+        // The shell would otherwise resolve symbolic links, and the temporary directory of macOS is behind one.
+        shell.environment().put("PWD", root.toString());
         shell.environment().merge("PATH", root.toString(), (usual, own) -> own + ":" + usual);
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
