@@ -1,6 +1,7 @@
 package dev.grapevine.devnet.build;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,9 @@ public final class JavaToolchain implements Toolchain {
     private static final Pattern SOURCE =
             Pattern.compile("(.*/)?src/main/.*(?<![~#])|.*(pom\\.xml|\\.(gradle|kts|properties|toml|json))");
     private static final Pattern GENERATED = Pattern.compile("(?!(.*/)?src/main/)(.*/)?(target|build|bin|out)");
+
+    /** Windows allows 32,767 characters in a command line, and Linux 128 KiB in one argument. */
+    private static final int LONGEST_COMMAND = 30_000;
 
     static boolean recognises(Path sources) {
         return gradleScript(sources).isPresent() || Files.exists(sources.resolve("pom.xml"));
@@ -29,6 +33,21 @@ public final class JavaToolchain implements Toolchain {
     /** Returns the command for a JVM that starts quickly. */
     public static List<String> command(String java, String classPath, String mainClass) {
         return List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms32m", "-cp", classPath, mainClass);
+    }
+
+    /** Moves the arguments of a {@link #command} into a file in a directory, if they are too long for a command line. */
+    public static List<String> shortened(List<String> command, Path directory) throws IOException {
+        if (String.join(" ", command).length() <= LONGEST_COMMAND) {
+            return command;
+        }
+        List<String> quoted = command.stream()
+                .skip(1)
+                .map(argument -> '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"')
+                .toList();
+        // Java's launcher reads the file in the encoding of file names.
+        Charset encoding = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+        Path file = Files.write(directory.resolve("java.options"), quoted, encoding);
+        return List.of(command.get(0), "@" + file.toAbsolutePath());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.devnet.build.JavaToolchain;
 import dev.grapevine.devnet.build.SourceFiles;
 import dev.grapevine.devnet.build.Toolchain;
 import dev.grapevine.devnet.build.Workspace;
@@ -109,7 +110,11 @@ public final class RunningContract {
         Path output = Files.createDirectories(host.data().build(spec.name()).resolve(Integer.toString(loaded % 2)));
         Workspace workspace = new Workspace(spec.directory(), output, this::say);
         return new ContractProcesses(
-                host, spec, toolchain.isPresent() ? toolchain.get().build(workspace, changed) : spec.command());
+                host,
+                spec,
+                toolchain.isPresent()
+                        ? toolchain.get().build(workspace, changed)
+                        : JavaToolchain.shortened(spec.command(), output));
     }
 
     /** Completes when no reload holds the proposal. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,27 @@ class ToolchainTest {
                 ByteString.copyFromUtf8("Manifest-Version: 1.0\n" + attributes).newInput());
         new JarOutputStream(Files.newOutputStream(write(file, "")), manifest).close();
         return sources.resolve(file);
+    }
+
+    static final class ClassPathPrinter {
+        private ClassPathPrinter() {}
+
+        public static void main(String[] arguments) {
+            System.out.print(System.getProperty("java.class.path"));
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void aClassPathMayBeLongerThanACommandLine() throws IOException {
+        String classPath =
+                System.getProperty("java.class.path") + (File.pathSeparator + "the #1\\new.jar").repeat(10_000);
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> command = JavaToolchain.command(java, classPath, ClassPathPrinter.class.getName());
+
+        Process process = new ProcessBuilder(JavaToolchain.shortened(command, output)).start();
+
+        assertThat(process.getInputStream()).hasContent(classPath);
     }
 
     @Test
