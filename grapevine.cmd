@@ -15,6 +15,7 @@ if "%built%"=="%commit%" goto run
 
 echo grapevine: compiling, which takes a minute; an empty Maven repository is filled with some 300 MB first 1>&2
 if exist "%output%\built" del "%output%\built"
+for %%d in (lib laboratory) do if exist "%output%\%%d" rmdir /s /q "%output%\%%d"
 pushd "%checkout%"
 call mvn --batch-mode --no-transfer-progress --quiet -Pcommand -pl laboratory -am package 1>&2
 set "status=%errorlevel%"

@@ -32,7 +32,18 @@ public final class JavaToolchain implements Toolchain {
 
     /** Returns the command for a JVM that starts quickly. */
     public static List<String> command(String java, String classPath, String mainClass) {
-        return List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms32m", "-cp", classPath, mainClass);
+        return List.of(
+                java,
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xms32m",
+                // Java 24 and later warn of the shim's libraries. Older versions ignore these options.
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-cp",
+                classPath,
+                mainClass);
     }
 
     /** Moves the arguments of a {@link #command} into a file in a directory, if they are too long for a command line. */
@@ -63,7 +74,7 @@ public final class JavaToolchain implements Toolchain {
         }
         return jar.orElseThrow(() -> new IOException("the build has left no jar with a Main-Class in " + outputs
                         + "; set it to org.hyperledger.fabric.contract.ContractRouter in the manifest"))
-                .commandFor(workspace.output());
+                .commandFor(workspace.output().resolve("chaincode.jar"));
     }
 
     private static void compile(Workspace workspace) throws IOException {

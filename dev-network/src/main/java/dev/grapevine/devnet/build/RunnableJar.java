@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,8 +49,8 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
     }
 
     /** Copies the jar, and returns the command that runs the copy. The next build would overwrite the original under a running JVM. */
-    List<String> commandFor(Path directory) throws IOException {
-        Path copy = Files.copy(path, freeName(directory));
+    List<String> commandFor(Path copy) throws IOException {
+        Files.copy(path, copy, StandardCopyOption.REPLACE_EXISTING);
         StringJoiner classPath = new StringJoiner(File.pathSeparator).add(copy.toString());
         String libraries = Objects.requireNonNullElse(manifest.getValue(Attributes.Name.CLASS_PATH), "");
         for (String library : Splitter.on(' ').omitEmptyStrings().split(libraries)) {
@@ -59,14 +60,5 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
         String home = System.getenv().getOrDefault("JAVA_HOME", "");
         String java = home.isEmpty() ? "java" : Path.of(home, "bin", "java").toString();
         return JavaToolchain.command(java, classPath.toString(), manifest.getValue(Attributes.Name.MAIN_CLASS));
-    }
-
-    /** Deletes the previous copy. Windows refuses that while a contract runs from it, and the new copy then gets another name. */
-    private static Path freeName(Path directory) {
-        Path copy = directory.resolve("chaincode.jar");
-        for (int number = 2; Files.exists(copy) && !copy.toFile().delete(); number++) {
-            copy = directory.resolve("chaincode-" + number + ".jar");
-        }
-        return copy;
     }
 }
