@@ -1,6 +1,7 @@
 package dev.grapevine.devnet.build;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,9 @@ public final class JavaToolchain implements Toolchain {
             Pattern.compile("(.*/)?src/main/.*(?<![~#])|.*(pom\\.xml|\\.(gradle|kts|properties|toml|json))");
     private static final Pattern GENERATED = Pattern.compile("(?!(.*/)?src/main/)(.*/)?(target|build|bin|out)");
 
+    /** Windows allows 32,767 characters in a command line, and Linux 128 KiB in one argument. */
+    private static final int LONGEST_COMMAND = 30_000;
+
     static boolean recognises(Path sources) {
         return gradleScript(sources).isPresent() || Files.exists(sources.resolve("pom.xml"));
     }
@@ -28,7 +32,33 @@ public final class JavaToolchain implements Toolchain {
 
     /** Returns the command for a JVM that starts quickly. */
     public static List<String> command(String java, String classPath, String mainClass) {
-        return List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms32m", "-cp", classPath, mainClass);
+        return List.of(
+                java,
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xms32m",
+                // Java 24 and later warn of the shim's libraries. Older versions ignore these options.
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-cp",
+                classPath,
+                mainClass);
+    }
+
+    /** Moves the arguments of a {@link #command} into a file in a directory, if they are too long for a command line. */
+    public static List<String> shortened(List<String> command, Path directory) throws IOException {
+        if (String.join(" ", command).length() <= LONGEST_COMMAND) {
+            return command;
+        }
+        List<String> quoted = command.stream()
+                .skip(1)
+                .map(argument -> '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"')
+                .toList();
+        // Java's launcher reads the file in the encoding of file names.
+        Charset encoding = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+        Path file = Files.write(directory.resolve("java.options"), quoted, encoding);
+        return List.of(command.get(0), "@" + file.toAbsolutePath());
     }
 
     @Override
@@ -59,7 +89,9 @@ public final class JavaToolchain implements Toolchain {
     }
 
     private static String tool(Workspace workspace, String name) {
-        return Files.isExecutable(workspace.sources().resolve(name + "w")) ? "./" + name + "w" : name;
+        return Executables.LOCAL
+                .ofProject(workspace.sources(), name + "w")
+                .orElseGet(() -> Executables.LOCAL.installed(name));
     }
 
     @Override
