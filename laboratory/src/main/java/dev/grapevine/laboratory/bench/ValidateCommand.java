@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -135,7 +136,7 @@ final class ValidateCommand implements Callable<Integer> {
                 EndorsedChains chain = new EndorsedChains(network, peer, each)) {
             peer.join(ValidChains.FIRST);
             chain.deploy();
-            Uninterruptibles.sleepUninterruptibly(idleTime);
+            Uninterruptibles.sleepUninterruptibly(idleTime.toNanos(), TimeUnit.NANOSECONDS);
             long deployed = chain.blocks();
             int all = Math.toIntExact((blocks + 1) * ValidationSpeed.BLOCK_TRANSACTIONS);
             ProcessLoad load = peer.load();
