@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -57,6 +58,39 @@ class LeaderWithoutOrdererTest {
                 .containsExactly(first);
         scenario.network().cutOffFromOrdering(List.of());
         scenario.within(Duration.ofSeconds(15), "readiness", () -> !isCutOff(first));
+    }
+
+    @Test
+    void readinessReturnsSoonAfterALongCutOnAnIdleChannel() {
+        Scenario scenario = Scenario.running(1, 2);
+        SimulatedPeer first = scenario.leader(ORG1);
+        scenario.network().cutOffFromOrdering(List.of(first));
+        scenario.order(12, Duration.ofSeconds(1));
+        scenario.network().run(Duration.ofMinutes(33));
+        assertThat(isCutOff(first)).isTrue();
+
+        scenario.network().cutOffFromOrdering(List.of());
+
+        scenario.within(Duration.ofSeconds(130), "readiness", () -> !isCutOff(first));
+    }
+
+    /** A Go peer without state transfer, which is Fabric's default, never gets past a block that nobody has gossiped. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theSuccessorGossipsTheBlocksThatItPullsBeforeItLeads(long seed) {
+        Scenario scenario = Scenario.running(seed, 2);
+        SimulatedPeer plain = scenario.network().addPeer(ORG1, 2, settings -> settings.withExtensions(false));
+        plain.start();
+        scenario.settles();
+        scenario.network().run(Duration.ofSeconds(20));
+        List<Long> gossiped = new ArrayList<>();
+        plain.loop().execute(() -> plain.channel().orElseThrow().arrivals().add(block -> gossiped.add(block.number())));
+
+        scenario.network().cutOffFromOrdering(List.of(scenario.leader(ORG1)));
+        scenario.order(3);
+        scenario.network().run(Duration.ofSeconds(30));
+
+        assertThat(gossiped).contains(1L, 2L, 3L);
     }
 
     private static boolean isCutOff(SimulatedPeer peer) {

@@ -7,6 +7,7 @@ import dev.grapevine.node.MemberPorts;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RemoteKey;
 import dev.grapevine.proto.extension.Handicap;
+import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.SigningQueue;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.StateTransfer;
@@ -29,10 +30,10 @@ final class Candidacy implements ElectionView {
     private final StateTransfer state;
     private final DeliverClient deliver;
     private final SigningQueue signing;
+    private final Alarm restart;
     private boolean leads;
     private boolean triesOrderer;
     private boolean stopped;
-    private long restartedAt;
 
     /** The time of the first block that another leader has supplied since this peer lost the ordering service. */
     private @Nullable Long bypassedAt;
@@ -45,6 +46,7 @@ final class Candidacy implements ElectionView {
         this.state = state;
         this.deliver = deliver;
         this.signing = new SigningQueue(ports.scheduler(), ports.self());
+        this.restart = new Alarm(ports.scheduler());
     }
 
     @Override
@@ -132,6 +134,7 @@ final class Candidacy implements ElectionView {
     void adjustDelivery() {
         if (!deliver.reach().isLost()) {
             bypassedAt = null;
+            restart.cancel();
         }
         boolean retries = peer.settings().election().useLeaderElection()
                 && deliver.reach().isLost();
@@ -145,13 +148,16 @@ final class Candidacy implements ElectionView {
 
     /** Notes a block under another leader. It shows that the ordering service works, so a long backoff is cut short. */
     void suppliedByLeader() {
-        long now = ports.scheduler().nanoTime();
-        if (deliver.reach().isLost() && (bypassedAt == null || now - restartedAt >= RESTART.toNanos())) {
-            bypassedAt = bypassedAt == null ? now : bypassedAt;
-            restartedAt = now;
-            deliver.stop();
-            adjustDelivery();
+        if (!stopped && deliver.reach().isLost() && bypassedAt == null) {
+            bypassedAt = ports.scheduler().nanoTime();
+            restartDelivery();
         }
+    }
+
+    private void restartDelivery() {
+        restart.set(RESTART, this::restartDelivery);
+        deliver.stop();
+        adjustDelivery();
     }
 
     /** Whether this peer still fails to reach the ordering service, although another peer has reached it. */
@@ -163,6 +169,7 @@ final class Candidacy implements ElectionView {
 
     void stop() {
         stopped = true;
+        restart.cancel();
         deliver.stop();
     }
 }

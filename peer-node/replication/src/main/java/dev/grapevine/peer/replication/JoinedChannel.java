@@ -122,7 +122,7 @@ public final class JoinedChannel {
                         blocks,
                         state,
                         ledger,
-                        peer.settings().deliver().blockGossipEnabled() ? this::gossipIfLeader : block -> {}),
+                        peer.settings().deliver().blockGossipEnabled() ? this::gossipOrdered : block -> {}),
                 this::yieldLeadership);
         this.candidacy = new Candidacy(peer, gossip, blocks, state, deliver);
         this.election = Election.of(
@@ -282,9 +282,9 @@ public final class JoinedChannel {
         return gossip.lacksStateInfo();
     }
 
-    /** A follower pulls old blocks for itself alone. */
-    private void gossipIfLeader(VerifiedBlock block) {
-        if (election.isLeader()) {
+    /** A follower pulls old blocks for itself alone. A candidate shares its blocks, because it will not pull them again as the leader. */
+    private void gossipOrdered(VerifiedBlock block) {
+        if (election.isLeader() || !(state.needsOrderer() || election.followsDeclaredLeader())) {
             gossip.gossip(block);
         }
     }
