@@ -4,7 +4,6 @@ import static dev.grapevine.proto.metrics.PrivateDataMetrics.GOSSIP_PRIVDATA_SEN
 
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.policy.Policy;
-import dev.grapevine.discovery.PeerSelection;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
@@ -18,9 +17,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -120,7 +121,7 @@ final class Distribution {
     }
 
     private void send(Push push, Consumer<Optional<Rejection>> done) {
-        List<RemotePeer> receivers = rank(push.entitled());
+        List<RemotePeer> receivers = rank(shuffle(push));
         if (receivers.isEmpty()) {
             done.accept(Optional.empty());
             return;
@@ -151,12 +152,21 @@ final class Distribution {
         }
     }
 
+    /** The order depends on the transaction, so that a repeated endorsement does not spread the data to further members. */
+    private List<Member> shuffle(Push push) {
+        long seed = (long) Objects.hash(push.set().transaction(), members.self()) << Integer.SIZE;
+        return push.entitled().stream()
+                .sorted(Comparator.comparingLong(
+                        member -> new SplittableRandom(seed + member.identity().hashCode()).nextLong()))
+                .toList();
+    }
+
     /** One healthy member of each organisation comes first, so that the data survives the loss of any organisation. */
     private List<RemotePeer> rank(List<Member> entitled) {
         Set<Optional<MspId>> organisations = new HashSet<>();
         List<RemotePeer> first = new ArrayList<>();
         List<RemotePeer> others = new ArrayList<>();
-        for (Member member : PeerSelection.shuffle(entitled, context.scheduler().random())) {
+        for (Member member : entitled) {
             boolean isFirst = pushing.isHealthy(member.peer())
                     && organisations.add(context.crypto().organisationOf(member.identity()));
             (isFirst ? first : others).add(member.peer());

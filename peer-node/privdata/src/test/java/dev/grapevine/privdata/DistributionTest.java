@@ -151,4 +151,14 @@ class DistributionTest extends FetchingFixture {
         pass(100);
         assertThat(outcomes).singleElement().asString().contains("only 0 can");
     }
+
+    @Test
+    void aRepeatedEndorsementGoesToTheSameMembers() {
+        PrivateWriteSet set = write("ours", 1, 1);
+        for (int count = 0; count < 20; count++) {
+            endorse(set);
+            pass(100);
+        }
+        assertThat(member.ledger.pushed.size() + endorser.ledger.pushed.size()).isEqualTo(1);
+    }
 }
