@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
@@ -130,17 +131,25 @@ record Evaluations(
                         + proposed.proposal().channel());
     }
 
+    /** Other organisations are asked only when our own peers have failed, because their quick refusal must not overtake a slow result. */
     private CompletableFuture<EvaluateResponse> ask(
             List<VisiblePeer> endorsers, Proposed proposed, List<ErrorDetail> details) {
         List<VisiblePeer> rest = new ArrayList<>(endorsers);
-        return calls.<EndorserAnswer>askInTurn(endorsers, proposed, (endorser, answer) -> {
-                    rest.remove(endorser);
-                    if (answer.isFinal() || rest.isEmpty()) {
-                        return Optional.of(answer);
-                    }
-                    details.add(answer.detail());
-                    return Optional.empty();
-                })
+        BiFunction<VisiblePeer, EndorserAnswer, Optional<EndorserAnswer>> accept = (endorser, answer) -> {
+            rest.remove(endorser);
+            if (answer.isFinal() || rest.isEmpty()) {
+                return Optional.of(answer);
+            }
+            details.add(answer.detail());
+            return Optional.empty();
+        };
+        List<VisiblePeer> ours = endorsers.stream()
+                .filter(peer -> peer.organisation().equals(own.organisation()))
+                .toList();
+        return calls.askInTurn(ours, proposed, accept)
+                .thenCompose(found -> found.isPresent()
+                        ? CompletableFuture.completedFuture(found)
+                        : calls.askInTurn(List.copyOf(rest), proposed, accept))
                 .thenApply(Optional::orElseThrow)
                 .thenCompose(answer -> answer.isFinal() && answer.lacksPrivateData()
                         ? askForPrivateData(rest, answer.endorser().organisation(), proposed, answer, details)

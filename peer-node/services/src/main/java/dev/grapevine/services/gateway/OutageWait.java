@@ -69,13 +69,15 @@ final class OutageWait {
                             boolean isOutage = now - outageEnd < 0 || took.compareTo(TIMED_OUT) >= 0;
                             boolean hasTime = !client.isCancelled()
                                     && ClientDeadline.spare(LONGEST.minus(took)).compareTo(wait) > 0;
-                            if (!isOutage || !hasTime || !lacksPeers(failure) || !places.tryAcquire()) {
+                            if (!isOutage
+                                    || !hasTime
+                                    || !lacksPeers(failure)
+                                    || (number == 1 && !places.tryAcquire())) {
                                 return CompletableFuture.failedFuture(failure);
                             }
-                            return ClientDeadline.after(wait, executor).thenCompose(due -> {
-                                places.release();
-                                return run(attempt, firstBegan, number + 1);
-                            });
+                            CompletableFuture<R> repeated = ClientDeadline.after(wait, executor)
+                                    .thenCompose(due -> run(attempt, firstBegan, number + 1));
+                            return number == 1 ? repeated.whenComplete((result, last) -> places.release()) : repeated;
                         },
                         client.fixedContextExecutor(Runnable::run));
     }

@@ -20,10 +20,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -270,5 +273,20 @@ class EvaluateTest {
         gateway.ledger.peer.stranger = "a writer";
         assertThat(refused(() -> evaluate(proposal("kvstore"))).message()).contains("access denied");
         assertThat(gateway.asked).isEmpty();
+    }
+
+    @Test
+    void aSlowQueryStaysInItsOwnOrganisation() throws Exception {
+        int index = gateway.ledger.peer.inChannel.size();
+        String slow = gateway.endorser(ORG1, 10, () -> {
+            gateway.membership.left(gateway.ledger.peer.inChannel.get(index).member());
+            return new CompletableFuture<ProposalResponse>()
+                    .completeOnTimeout(success("private", ""), 500, TimeUnit.MILLISECONDS)
+                    .join();
+        });
+        gateway.endorser(ORG2, 10, () -> failure(500, "not a member of the collection", "result"));
+
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("private");
+        assertThat(gateway.asked).containsExactly(slow);
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.services.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.services.gateway.failover.NodeConnection;
 import io.grpc.Context;
 import io.grpc.Status.Code;
 import java.time.Duration;
@@ -104,5 +105,44 @@ class OrdererFailoverTest extends OrderingFixture {
         silentStream.join().onError(Code.INTERNAL.toStatus().asException());
 
         assertThat(answer).succeedsWithin(LIMIT);
+    }
+
+    private static CompletableFuture<Long> stallTime(NodeConnection connection, int bytes, Duration overdue) {
+        CompletableFuture<Long> stalled = new CompletableFuture<>();
+        connection.use(bytes, overdue, () -> stalled.complete(System.nanoTime()));
+        return stalled;
+    }
+
+    @Test
+    void aLargeRequestToALivingOrdererGetsTimeForItsUpload() throws Exception {
+        RemoteNode orderer = orderer(Status.SUCCESS, "");
+        order(false, orderer).join();
+        CompletableFuture<Long> large = stallTime(connections.to(orderer), 10 << 20, Duration.ZERO);
+
+        stallTime(connections.to(orderer), 1, Duration.ofMillis(500)).join();
+        assertThat(large).isNotDone();
+    }
+
+    @Test
+    void aLargeRequestToADeadOrdererStalls() throws Exception {
+        try (Middlebox dead = new Middlebox(orderer(Status.SUCCESS, "").address())) {
+            dead.down = true;
+            assertThat(stallTime(connections.to(node(dead.address())), 10 << 20, Duration.ZERO))
+                    .succeedsWithin(LIMIT);
+        }
+    }
+
+    @Test
+    void noCallStallsWhileItsOrdererWorksThroughABacklog() throws Exception {
+        RemoteNode orderer = orderer(Status.SUCCESS, "");
+        order(false, orderer).join();
+        NodeConnection connection = connections.to(orderer);
+        NodeConnection.Use queued = connection.use(1, LIMIT, () -> {});
+        stallTime(connection, 1, Duration.ofSeconds(1)).join();
+        long responded = System.nanoTime();
+        queued.end(Code.OK.toStatus());
+
+        assertThat(Duration.ofNanos(stallTime(connection, 1, Duration.ZERO).join() - responded))
+                .isGreaterThanOrEqualTo(Duration.ofMillis(500));
     }
 }

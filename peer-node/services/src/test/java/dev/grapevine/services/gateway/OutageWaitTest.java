@@ -7,8 +7,10 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -64,5 +66,30 @@ class OutageWaitTest {
                         FirstEndorsement.failure(List.of(unreachable, PEER.detail("chaincode response 500, no funds"))),
                         60_000))
                 .isFalse();
+    }
+
+    @Test
+    void aCallKeepsItsPlaceWhileItIsRepeated() throws Exception {
+        outages.peerLost();
+        CountDownLatch repeated = new CountDownLatch(100);
+        CompletableFuture<Boolean> slow = new CompletableFuture<>();
+        List<CompletableFuture<Boolean>> calls = new ArrayList<>();
+        Context client = Context.current().withDeadlineAfter(1, TimeUnit.MINUTES, timers);
+        for (int count = 0; count < 100; count++) {
+            AtomicBoolean failed = new AtomicBoolean();
+            calls.add(client.call(() -> outages.<Boolean>run(() -> {
+                if (!failed.getAndSet(true)) {
+                    return CompletableFuture.failedFuture(noEndorser);
+                }
+                repeated.countDown();
+                return slow;
+            })));
+        }
+        repeated.await();
+
+        assertThat(isRepeated(noEndorser, 60_000)).isFalse();
+        slow.complete(true);
+        calls.forEach(CompletableFuture::join);
+        assertThat(isRepeated(noEndorser, 60_000)).isTrue();
     }
 }

@@ -34,6 +34,11 @@ public final class NodeConnection {
     /** A health check may wait behind a large request, which is given the time that it takes at 1 Mbit/s. */
     private static final int BYTES_PER_TICK = 32 << 10;
 
+    /** A response that took this long shows that the node has a backlog, and works through it. */
+    private static final Duration QUEUED = Duration.ofSeconds(1);
+
+    private static final Duration BACKLOG_MEMORY = Duration.ofMillis(500);
+
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(1);
     private static final Backoff SPARE_TIMEOUT = Backoff.doubling(Duration.ofSeconds(2), Duration.ofSeconds(4));
 
@@ -45,6 +50,7 @@ public final class NodeConnection {
     private @Nullable Spare spare;
     private int spares;
     private int silentTicks;
+    private long backlogUntil = System.nanoTime();
     private boolean ticking;
     private volatile boolean heard;
 
@@ -74,6 +80,7 @@ public final class NodeConnection {
     public final class Use {
         private final ManagedChannel used;
         private final int bytes;
+        private final long began = System.nanoTime();
         private final long overdueAt;
         private final Runnable stalled;
         private boolean told;
@@ -81,7 +88,7 @@ public final class NodeConnection {
         private Use(ManagedChannel used, int bytes, Duration overdue, Runnable stalled) {
             this.used = used;
             this.bytes = bytes;
-            this.overdueAt = System.nanoTime() + overdue.toNanos();
+            this.overdueAt = began + overdue.toNanos();
             this.stalled = stalled;
         }
 
@@ -98,6 +105,10 @@ public final class NodeConnection {
         public void end(Status status) {
             synchronized (NodeConnection.this) {
                 uses.remove(this);
+                long now = System.nanoTime();
+                if (status.isOk() && now - began >= QUEUED.toNanos()) {
+                    backlogUntil = now + BACKLOG_MEMORY.toNanos();
+                }
                 if (status.getCode() == Status.Code.UNAVAILABLE && used == channel) {
                     release();
                 }
@@ -117,7 +128,7 @@ public final class NodeConnection {
      * Begins to watch a call.
      *
      * @param bytes the size of the request
-     * @param overdue the time after which the call has stalled even if the node is alive
+     * @param overdue the time after which the call has stalled even if the node is alive, unless an upload or a backlog explains the delay
      * @param stalled run at most once, when another node should be tried. The call continues
      */
     public synchronized Use use(int bytes, Duration overdue, Runnable stalled) {
@@ -167,11 +178,17 @@ public final class NodeConnection {
             trySpare(current, effects);
         }
         long now = System.nanoTime();
-        List<Runnable> overdue = stall(use -> now - use.overdueAt >= 0);
+        List<Runnable> overdue = stall(use -> now - use.overdueAt >= 0 && !isOnlySlow(use, now));
         if (!overdue.isEmpty()) {
             failed.accept("no response within half of the call's time");
             effects.addAll(overdue);
         }
+    }
+
+    /** A second copy would share the link with an upload, or add to an overload, and both copies would be processed. */
+    private boolean isOnlySlow(Use use, long now) {
+        boolean mayBeUploading = now - use.began < TICK.toNanos() * (use.bytes / BYTES_PER_TICK);
+        return silentTicks < TICKS_UNTIL_STALLED && (mayBeUploading || now - backlogUntil < 0);
     }
 
     private int largestRequest() {
