@@ -108,7 +108,7 @@ public final class TestHost implements AutoCloseable {
         servers.forEach(ChaincodeServer::close);
         loop.close();
         // The directories of launches are removed in the background, and must be gone before the test's directory is.
-        assertThat(MoreExecutors.shutdownAndAwaitTermination(threads, Duration.ofMinutes(1)))
+        assertThat(MoreExecutors.shutdownAndAwaitTermination(threads, 1, TimeUnit.MINUTES))
                 .isTrue();
         assertThat(bugs).isEmpty();
     }
