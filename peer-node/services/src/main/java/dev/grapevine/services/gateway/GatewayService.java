@@ -42,6 +42,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         PlanCache plans = new PlanCache(ports.planner(), ports.clock());
         this.submissions = new Submissions(
                 ports.channels(),
+                ports.peers(),
                 new Ordering(new Broadcast(connections, timeouts.broadcast()), connections),
                 overrides);
         OutageWait outages = new OutageWait(ports.executor(), System::nanoTime);

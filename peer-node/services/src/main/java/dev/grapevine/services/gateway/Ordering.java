@@ -15,16 +15,24 @@ import org.hyperledger.fabric.protos.gateway.SubmitResponse;
 record Ordering(Broadcast broadcast, Connections connections) {
     private static final SubmitResponse ACCEPTED = SubmitResponse.getDefaultInstance();
 
-    /** @param commit begins to watch this peer's ledger for the transaction */
+    /**
+     * Submits a transaction.
+     *
+     * @param commit begins to watch this peer's ledger for the transaction
+     * @param secondCopy finds out whether a {@link SecondCopy} is allowed
+     */
     CompletableFuture<SubmitResponse> order(
-            OrderingService service, Envelope transaction, Supplier<CompletableFuture<?>> commit) {
+            OrderingService service,
+            Envelope transaction,
+            Supplier<CompletableFuture<?>> commit,
+            Supplier<CompletableFuture<Boolean>> secondCopy) {
         if (service.nodes().isEmpty()) {
             throw GatewayErrors.of(Code.UNAVAILABLE, "no orderer nodes available");
         }
         if (service.needsQuorum()) {
             return new Quorum(service, commit).ask(transaction);
         }
-        return new RaftSubmission(broadcast, connections, transaction, commit).start(service.nodes());
+        return new RaftSubmission(broadcast, connections, transaction, commit, secondCopy).start(service.nodes());
     }
 
     /** Connects to a BFT service ahead of a transaction, so that its copies reach all nodes at about the same time. */

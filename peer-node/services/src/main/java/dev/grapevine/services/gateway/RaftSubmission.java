@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Submits one transaction to an ordering service in which one orderer's acceptance is enough. An orderer that has not responded may still have
- * ordered the transaction, so from then on its arrival in this peer's ledger also counts as success. {@link Attempts} guards the state.
+ * ordered the transaction, so from then on its arrival in this peer's ledger also counts as success. {@link Attempts} guards all state but that watch.
  */
 final class RaftSubmission {
     private static final Backoff WHILE_BUSY = Backoff.doubling(Duration.ofMillis(100), Duration.ofMillis(500));
@@ -33,6 +33,7 @@ final class RaftSubmission {
     private final Connections connections;
     private final Envelope transaction;
     private final Supplier<CompletableFuture<?>> commit;
+    private final Supplier<CompletableFuture<Boolean>> secondCopy;
     private final long began = System.nanoTime();
     private final CompletableFuture<SubmitResponse> answer = new CompletableFuture<>();
     private final Deque<RemoteNode> untried = new ArrayDeque<>();
@@ -41,13 +42,23 @@ final class RaftSubmission {
     private @Nullable CompletableFuture<Void> watch;
     private int waits;
 
-    /** @param commit begins to watch this peer's ledger for the transaction */
+    /**
+     * Prepares the submission.
+     *
+     * @param commit begins to watch this peer's ledger for the transaction
+     * @param secondCopy finds out whether a {@link SecondCopy} is allowed
+     */
     RaftSubmission(
-            Broadcast broadcast, Connections connections, Envelope transaction, Supplier<CompletableFuture<?>> commit) {
+            Broadcast broadcast,
+            Connections connections,
+            Envelope transaction,
+            Supplier<CompletableFuture<?>> commit,
+            Supplier<CompletableFuture<Boolean>> secondCopy) {
         this.broadcast = broadcast;
         this.connections = connections;
         this.transaction = transaction;
         this.commit = commit;
+        this.secondCopy = secondCopy;
     }
 
     CompletableFuture<SubmitResponse> start(List<RemoteNode> orderers) {
@@ -70,12 +81,13 @@ final class RaftSubmission {
         if (attempts.expectsAny()) {
             return;
         }
-        if (!attempts.isIdle()) {
-            watchLedger();
-        }
+
         if (!untried.isEmpty()) {
             RemoteNode next = untried.remove();
-            attempts.start("", stalled -> broadcast.send(next, transaction, stalled), outcome -> take(next, outcome));
+            attempts.start(
+                    "",
+                    stalled -> broadcast.send(next, transaction, () -> onStall(stalled)),
+                    outcome -> take(next, outcome));
         } else if (!busy.isEmpty() && mayWait()) {
             attempts.start(
                     "", stalled -> ClientDeadline.after(WHILE_BUSY.after(++waits), connections.executor()), now -> {
@@ -88,6 +100,15 @@ final class RaftSubmission {
                     "no orderers could successfully process transaction",
                     List.copyOf(details.values()));
         }
+    }
+
+    private void onStall(Runnable tryNext) {
+        watchLedger();
+        CompletableFuture<?> unused = secondCopy.get().thenAccept(allowed -> {
+            if (allowed) {
+                tryNext.run();
+            }
+        });
     }
 
     /** Only a client that has set a deadline has said that it will wait. */
@@ -113,7 +134,7 @@ final class RaftSubmission {
         }
     }
 
-    private void watchLedger() {
+    private synchronized void watchLedger() {
         if (watch == null) {
             CompletableFuture<?> committed = commit.get();
             watch = committed.thenRun(this::succeed);
@@ -125,7 +146,7 @@ final class RaftSubmission {
         answer.complete(SubmitResponse.getDefaultInstance());
     }
 
-    private void fail(Throwable failure) {
+    private synchronized void fail(Throwable failure) {
         if (watch == null) {
             answer.completeExceptionally(failure);
         } else {

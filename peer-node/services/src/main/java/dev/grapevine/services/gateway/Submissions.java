@@ -7,6 +7,7 @@ import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.state.deliver.AddressOverride;
 import io.grpc.Status.Code;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.hyperledger.fabric.protos.gateway.SubmitResponse;
  *
  * @param overrides of the addresses of ordering nodes
  */
-record Submissions(ServedChannels channels, Ordering ordering, List<AddressOverride> overrides) {
+record Submissions(ServedChannels channels, VisiblePeers peers, Ordering ordering, List<AddressOverride> overrides) {
     private static final String RESOURCE = "gateway/Submit";
 
     /** Done when the ordering service has accepted the transaction. Whether it is valid shows when it is committed. */
@@ -47,7 +48,12 @@ record Submissions(ServedChannels channels, Ordering ordering, List<AddressOverr
                 transaction,
                 () -> channel.readable()
                         .committed(
-                                TransactionParser.id(transaction.toByteString()).toStringUtf8()));
+                                TransactionParser.id(transaction.toByteString()).toStringUtf8()),
+                () -> peers.inChannel(channel.id())
+                        .thenApply(visible -> SecondCopy.isAllowed(
+                                transaction,
+                                visible,
+                                channel.config().application().organisations().size())));
     }
 
     /** A transaction of this channel is being endorsed, and is likely to be submitted next. */

@@ -68,6 +68,20 @@ class OrdererFailoverTest extends OrderingFixture {
     }
 
     @Test
+    void withoutASecondCopyOnlyTheLedgerEndsAStall() throws Exception {
+        allowsSecondCopy = false;
+        CompletableFuture<SubmitResponse> answer =
+                orderWithin(4, orderer(Status.UNKNOWN, ""), orderer(Status.UNKNOWN, ""));
+        CompletableFuture.anyOf(answer, watchesLedger).join();
+
+        assertThatThrownBy(() -> answer.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        committed.complete(true);
+
+        assertThat(answer).succeedsWithin(LIMIT);
+        assertThat(received).hasSize(1);
+    }
+
+    @Test
     void aCommittedTransactionSucceedsThoughItsStreamBroke() throws Exception {
         CompletableFuture<SubmitResponse> answer = order(false, orderer(Status.UNKNOWN, ""));
         firstReceived.join();

@@ -47,6 +47,7 @@ abstract class OrderingFixture {
 
     final CompletableFuture<StreamObserver<BroadcastResponse>> silentStream = new CompletableFuture<>();
     final CompletableFuture<Boolean> watchesLedger = new CompletableFuture<>();
+    volatile boolean allowsSecondCopy = true;
     final CompletableFuture<Boolean> committed = new CompletableFuture<>();
 
     /** How the gateway has ended its first stream: true for good order. */
@@ -126,10 +127,14 @@ abstract class OrderingFixture {
 
     CompletableFuture<SubmitResponse> order(boolean needsQuorum, RemoteNode... nodes) {
         return new Ordering(new Broadcast(connections, Duration.ofMinutes(1)), connections)
-                .order(new OrderingService(List.of(nodes), needsQuorum), TRANSACTION, () -> {
-                    watchesLedger.complete(true);
-                    return committed;
-                });
+                .order(
+                        new OrderingService(List.of(nodes), needsQuorum),
+                        TRANSACTION,
+                        () -> {
+                            watchesLedger.complete(true);
+                            return committed;
+                        },
+                        () -> CompletableFuture.completedFuture(allowsSecondCopy));
     }
 
     static void assertFails(CompletableFuture<?> answer, Code code, String text, RemoteNode... named) {
