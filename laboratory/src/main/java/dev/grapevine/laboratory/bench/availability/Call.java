@@ -16,6 +16,7 @@ record Call(String function, String peer, long start, long end, Optional<String>
     private static final Pattern ADDRESS =
             Pattern.compile("(peer\\d\\.org\\d\\.test|\\d+(\\.\\d+){3})(:\\d+)?( of \\w+MSP)?");
     private static final Pattern DEADLINE = Pattern.compile("answered DEADLINE_EXCEEDED.*");
+    private static final Pattern TIME = Pattern.compile("\\b\\d+(\\.\\d+)? ?(seconds|[mn]?s)\\b");
 
     boolean failed() {
         return failure.isPresent();
@@ -24,6 +25,7 @@ record Call(String function, String peer, long start, long end, Optional<String>
     /** Returns the failure without the addresses, IDs and times in which failures of one cause differ. */
     String cause() {
         String text = IDENTIFIER.matcher(failure.orElseThrow()).replaceAll("ID");
+        text = TIME.matcher(text).replaceAll("TIME");
         return DEADLINE.matcher(ADDRESS.matcher(text).replaceAll("HOST"))
                 .replaceFirst("did not answer within the deadline");
     }

@@ -70,8 +70,12 @@ class TrialTest {
         List<Call> calls = List.of(
                 failure("a", 1, 2, "Submit: 198.18.0.1:7051 answered DEADLINE_EXCEEDED: after 4.99s"),
                 failure("a", 1, 2, "Submit: 198.18.0.13:7051 answered DEADLINE_EXCEEDED: after 5.01s"),
-                failure("a", 1, 2, "Endorse: 0123456789abcdef01 failed at peer0.org1.test:7051 of Org1MSP"),
-                failure("a", 1, 2, "Endorse: fedcba987654321001 failed at peer1.org2.test:7051 of Org2MSP"));
+                failure("a", 1, 2, "Endorse: 0123456789abcdef01 failed after 9.98s at peer0.org1.test:7051 of Org1MSP"),
+                failure(
+                        "a",
+                        1,
+                        2,
+                        "Endorse: fedcba987654321001 failed after 1002ns at peer1.org2.test:7051 of Org2MSP"));
 
         assertThat(trial.figures(calls))
                 .containsEntry(
@@ -79,7 +83,7 @@ class TrialTest {
                         Map.of(
                                 "Submit: HOST did not answer within the deadline",
                                 2L,
-                                "Endorse: ID failed at HOST",
+                                "Endorse: ID failed after TIME at HOST",
                                 2L));
     }
 
