@@ -57,7 +57,7 @@ class FreshSpellingTest {
                 Files.writeString(
                         Path.of(System.getProperty("jdk.net.hosts.file")),
                         "127.0.0." + step + " " + HOST + " " + fresh);
-                System.out.println(InetAddress.getByName(HOST).getHostAddress() + " "
+                System.out.println(InetAddress.getAllByName(HOST)[0].getHostAddress() + " "
                         + InetAddress.getByName(fresh).getHostAddress());
             }
         }
