@@ -9,6 +9,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -49,7 +50,7 @@ final class NameServer implements AutoCloseable {
         }
     }
 
-    /** Returns the response to a query with one question (RFC 1035). Its TTL is zero. */
+    /** Returns the response to a query with one question (RFC 1035). Its TTL is zero, and names match in any case (RFC 4343). */
     static ByteBuffer response(ByteBuffer query, Map<String, InetAddress> addresses) {
         query.get(new byte[HEADER_BYTES]);
         StringJoiner name = new StringJoiner(".");
@@ -60,7 +61,8 @@ final class NameServer implements AutoCloseable {
         }
         short type = query.getShort();
         short recordClass = query.getShort();
-        Optional<InetAddress> known = Optional.ofNullable(addresses.get(name.toString()));
+        Optional<InetAddress> known =
+                Optional.ofNullable(addresses.get(name.toString().toLowerCase(Locale.ROOT)));
         Optional<byte[]> answer = known.filter(address -> type == TYPE_A && recordClass == CLASS_IN)
                 .map(InetAddress::getAddress);
         ByteBuffer response = ByteBuffer.allocate(query.position() + RECORD_BYTES)
