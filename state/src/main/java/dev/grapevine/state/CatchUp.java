@@ -176,9 +176,15 @@ final class CatchUp {
                 .distinct()
                 .filter(source -> peers.isSending(source.peer()))
                 .toList();
+        if (sending.size() > 1) {
+            sending.forEach(source -> source.crowded(now));
+        }
         for (Fetch fetch : table.fetches()) {
             long age = now - fetch.sentAt();
-            if (sending.contains(fetch.source()) && age / MOST_TIMEOUTS < timeout) {
+            // On a full link, TCP lets one connection starve another for seconds.
+            boolean isComing = sending.contains(fetch.source())
+                    || (!sending.isEmpty() && fetch.source().isCrowded(now));
+            if (isComing && age / MOST_TIMEOUTS < timeout) {
                 fetch.progress(now);
                 if (age >= LEAST_PATIENCE
                         && mayLose(fetch)

@@ -3,6 +3,7 @@ package dev.grapevine.state;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.DelayEstimate;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** A peer that blocks are fetched from, with its open requests, its score and its speed. */
 final class Source {
@@ -13,6 +14,7 @@ final class Source {
     private static final int FIRST_PART = 4;
 
     private static final int MAX_CAUTION = 4;
+    private static final long CROWDED_MEMORY = Duration.ofSeconds(20).toNanos();
 
     private final PkiId peer;
     private final PeerScore score = new PeerScore();
@@ -22,6 +24,7 @@ final class Source {
     private int overdue;
     private long bytesAsked;
     private int caution;
+    private @Nullable Long crowdedAt;
 
     Source(PkiId peer) {
         this.peer = peer;
@@ -93,6 +96,16 @@ final class Source {
         if (fetch.isOverdue()) {
             overdue--;
         }
+    }
+
+    /** This source and another one are sending slowly at the same time. */
+    void crowded(long now) {
+        crowdedAt = now;
+    }
+
+    /** Whether this source seems to share a bottleneck with others, which is then our own link. */
+    boolean isCrowded(long now) {
+        return crowdedAt != null && now - crowdedAt < CROWDED_MEMORY;
     }
 
     /** Whether the peer's speed is known. */

@@ -147,7 +147,7 @@ final class Sources {
                 .filter(offer -> offer.source() != slow.source()
                         && offer.has(slow.range().first()))
                 .map(Offer::source)
-                .filter(other -> mayBeAsked(other, now) && !peers.isSending(other.peer()))
+                .filter(other -> mayBeAsked(other, now) && !peers.isSending(other.peer()) && !other.isCrowded(now))
                 .anyMatch(other -> other.isMeasured(now)
                         ? MUCH_FASTER * other.completion(slow.bytes(), other.bytesPerNano(now, 0)) < now - slow.sentAt()
                         : mayGuess && other.requests() == 0);
