@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("seeds")
 class PartitionRecoveryTest {
     private static final Duration RECOVERY = Duration.ofMillis(2500);
-    private static final BiPredicate<Place, Place> NOWHERE = (from, to) -> false;
 
     private final long seed;
     private final VirtualTime time;
@@ -31,10 +30,10 @@ class PartitionRecoveryTest {
     private final List<LinkedNode> nodes;
 
     private static final class Model implements NetworkModel {
-        BiPredicate<Place, Place> cut = NOWHERE;
+        BiPredicate<Place, Place> cut = (from, to) -> false;
 
         /** Holds up a stream for long after the partition, as TCP's retransmission backoff does. */
-        BiPredicate<Place, Place> stalled = NOWHERE;
+        BiPredicate<Place, Place> stalled = (from, to) -> false;
 
         int lost;
 
@@ -84,8 +83,8 @@ class PartitionRecoveryTest {
     private void assertRecoversAfter(int seconds, Duration limit) {
         time.runFor(Duration.ofSeconds(seconds).plusMillis(seed * 1777 % 20_000));
         assertThat(isWhole()).as("during the partition").isFalse();
-        model.cut = NOWHERE;
-        model.stalled = NOWHERE;
+        model.cut = (from, to) -> false;
+        model.stalled = (from, to) -> false;
         long healed = time.nanoTime();
         time.runUntil(this::isWhole, Duration.ofMinutes(1));
         assertThat(Duration.ofNanos(time.nanoTime() - healed)).isLessThanOrEqualTo(limit);
