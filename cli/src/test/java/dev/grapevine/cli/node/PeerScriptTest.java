@@ -235,7 +235,7 @@ class PeerScriptTest {
     private Path prepareGoPeer(int operations) throws IOException {
         script(
                 "opt/grapevine",
-                "exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' %s \"$@\""
+                "exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -cp '%s' %s \"$@\""
                         .formatted(System.getProperty("java.home"), classPath(), Grapevine.class.getName()));
         RecordedNetwork.unpack("go-peer/crypto.zip", folder);
         RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
