@@ -1,7 +1,6 @@
 package dev.grapevine.node;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.Libraries;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsTrust;
 import dev.grapevine.crypto.msp.KeySource;

@@ -1,7 +1,6 @@
 package dev.grapevine.node;
 
 import dev.grapevine.comm.grpc.CallThreads;
-import dev.grapevine.comm.grpc.Libraries;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.proto.api.Internal;

@@ -1,4 +1,4 @@
-package dev.grapevine.comm.grpc;
+package dev.grapevine.node;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.extension.ProgramMessage;
@@ -17,7 +17,7 @@ import org.bouncycastle.cert.X509CertificateHolder;
  * Libraries that come in the versions which the program around a node has chosen. One that cannot work would fail somewhere later, on a thread for
  * which nobody waits; so each is used once where a program waits.
  */
-public final class Libraries {
+final class Libraries {
     private Libraries() {}
 
     /**
@@ -25,7 +25,7 @@ public final class Libraries {
      *
      * @throws IllegalStateException if that cannot be done with the program's protobuf-java
      */
-    public static void checkProtobuf() {
+    static void checkProtobuf() {
         use("protobuf-java 4.28.2", ProgramMessage::getDefaultInstance, ByteString.class);
     }
 
@@ -34,7 +34,7 @@ public final class Libraries {
      *
      * @throws IllegalStateException if that cannot be done with the program's gRPC
      */
-    public static void checkGrpc() {
+    static void checkGrpc() {
         use("gRPC 1.69.0", Libraries::connection, Channel.class, ClientCalls.class, NettyChannelBuilder.class);
     }
 
@@ -48,7 +48,7 @@ public final class Libraries {
      *
      * @throws IllegalStateException if that cannot be done with the program's
      */
-    public static <T> T withBouncyCastle(Supplier<T> task) {
+    static <T> T withBouncyCastle(Supplier<T> task) {
         return use("Bouncy Castle 1.74", task, ASN1Encodable.class, X509CertificateHolder.class);
     }
 
