@@ -176,15 +176,13 @@ final class CatchUp {
                 .distinct()
                 .filter(source -> peers.isSending(source.peer()))
                 .toList();
-        if (sending.size() > 1) {
-            sending.forEach(source -> source.crowded(now));
+        if (!sending.isEmpty()) {
+            noteCrowding(now);
         }
         for (Fetch fetch : table.fetches()) {
             long age = now - fetch.sentAt();
-            // On a full link, TCP lets one connection starve another for seconds.
-            boolean isComing = sending.contains(fetch.source())
-                    || (!sending.isEmpty() && fetch.source().isCrowded(now));
-            if (isComing && age / MOST_TIMEOUTS < timeout) {
+            // On a full link, one connection starves the others for seconds, so any progress counts for all.
+            if (!sending.isEmpty() && age / MOST_TIMEOUTS < timeout) {
                 fetch.progress(now);
                 if (age >= LEAST_PATIENCE
                         && mayLose(fetch)
@@ -198,6 +196,17 @@ final class CatchUp {
             } else if (isLate(fetch, now)) {
                 fetch.lose(now);
             }
+        }
+    }
+
+    private void noteCrowding(long now) {
+        List<Source> awaited = table.fetches().stream()
+                .filter(fetch -> now - fetch.sentAt() >= LEAST_PATIENCE)
+                .map(Fetch::source)
+                .distinct()
+                .toList();
+        if (awaited.size() > 1) {
+            awaited.forEach(source -> source.crowded(now));
         }
     }
 

@@ -98,7 +98,7 @@ final class Source {
         }
     }
 
-    /** This source and another one are sending slowly at the same time. */
+    /** This source and another one are slow at the same time. */
     void crowded(long now) {
         crowdedAt = now;
     }

@@ -61,13 +61,10 @@ class SlowSourceTest {
         trickler();
         Peer starved = network.peer("starved", 8);
         starved.slowness = Duration.ofHours(1);
-        starved.sending = true;
+
         network.peer("late", 1);
         network.start();
-        network.time.runFor(Duration.ofSeconds(2));
-        assertThat(network.requests).hasSize(2);
 
-        starved.sending = false;
         network.time.runFor(Duration.ofSeconds(10));
 
         assertThat(network.requests).hasSize(2);
