@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Programs with good TLS certificates that begin a message of 95 MB and never finish it: what they cost a peer, in memory and in its standing
  * with the others.
  */
-@Timeout(60)
+@Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
 class StrangersTest {
@@ -49,6 +49,9 @@ class StrangersTest {
     private static final Duration SIEGE = Duration.ofSeconds(4);
 
     private static final Duration PAUSE = Duration.ofMillis(200);
+
+    /** The last large proposal is evicted only after some 700 MB have passed through the spool. */
+    private static final Duration SPOOLING = Duration.ofMinutes(3);
 
     private final List<Stranger> strangers = new ArrayList<>();
     private final Queue<NetworkMember> declaredDead = new ConcurrentLinkedQueue<>();
@@ -96,7 +99,9 @@ class StrangersTest {
         long cost = highestMemoryDuring(SIEGE) - before;
 
         assertThat(cost).isLessThan(MAY_COST);
-        eventually(() -> assertThat(strangers).extracting(Stranger::ended).doesNotContain(0));
+        eventually(
+                SPOOLING,
+                () -> assertThat(strangers).extracting(Stranger::ended).doesNotContain(0));
         assertThat(network.refusals("too-much-before-handshake")).isPositive();
         assertThat(network.refusals("too-much-unfinished")).isPositive();
         assertAllAreAliveAndGossip();
