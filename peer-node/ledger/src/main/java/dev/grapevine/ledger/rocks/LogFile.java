@@ -1,17 +1,20 @@
 package dev.grapevine.ledger.rocks;
 
+import com.google.protobuf.ByteString;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * Reads a WAL or a MANIFEST without RocksDB, which stops at damage or skips it silently. Both consist of blocks of 32 KiB, and a record is
- * split into one fragment for each block that it touches.
+ * The log format of LevelDB and RocksDB, which both use for the WAL and the MANIFEST. A log consists of blocks of 32 KiB, and a record is
+ * split into one fragment for each block that it touches. RocksDB's own reader stops at damage or skips it silently.
  */
 public final class LogFile {
-    static final int BLOCK = 32 << 10;
+    public static final int BLOCK = 32 << 10;
 
     /** A fragment begins with its checksum, its length and its type. */
     static final int HEADER = 7;
@@ -21,6 +24,7 @@ public final class LogFile {
 
     private static final int FULL = 1;
     private static final int FIRST = 2;
+    private static final int MIDDLE = 3;
     private static final int LAST = 4;
 
     private LogFile() {}
@@ -39,6 +43,57 @@ public final class LogFile {
         void visit(Fragment fragment) throws IOException;
     }
 
+    /** Receives whole records in their order. */
+    public interface RecordReader {
+        void read(ByteString record) throws IOException;
+    }
+
+    /** Reads the records before the first torn fragment. Unlike {@link #read}, it fails if the disk cannot return a page. */
+    public static void readRecords(Path file, RecordReader reader) throws IOException {
+        ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(file));
+        ByteString record = ByteString.EMPTY;
+        for (int start = 0; start < log.limit(); start += BLOCK) {
+            ByteBuffer block = log.slice(start, Math.min(BLOCK, log.limit() - start)).order(ByteOrder.LITTLE_ENDIAN);
+            for (int at = 0; at + HEADER <= block.limit(); ) {
+                int length = intactLength(block, at);
+                if (length < 0) {
+                    return;
+                }
+                record = record.concat(ByteString.copyFrom(block.slice(at + HEADER, length)));
+                if (endsRecord(block.get(at + TYPE_AT))) {
+                    reader.read(record);
+                    record = ByteString.EMPTY;
+                }
+                at += HEADER + length;
+            }
+        }
+    }
+
+    /** Returns the bytes that append a record to a log of the given size: its fragments, and any padding at the end of a block. */
+    public static byte[] frame(byte[] record, long logSize) {
+        ByteArrayOutputStream framed = new ByteArrayOutputStream(HEADER + record.length);
+        boolean isFirst = true;
+        for (int at = 0; at < record.length; ) {
+            int left = BLOCK - (int) ((logSize + framed.size()) % BLOCK);
+            if (left < HEADER) {
+                framed.writeBytes(new byte[left]);
+                continue;
+            }
+            int length = Math.min(left - HEADER, record.length - at);
+            int ending = isFirst ? FULL : LAST;
+            int continued = isFirst ? FIRST : MIDDLE;
+            ByteBuffer fragment = ByteBuffer.allocate(HEADER + length).order(ByteOrder.LITTLE_ENDIAN);
+            fragment.putShort(LENGTH_AT, (short) length)
+                    .put(TYPE_AT, (byte) (at + length == record.length ? ending : continued))
+                    .put(HEADER, record, at, length)
+                    .putInt(0, checksum(fragment.slice(TYPE_AT, 1 + length)));
+            framed.writeBytes(fragment.array());
+            at += length;
+            isFirst = false;
+        }
+        return framed.toByteArray();
+    }
+
     /** Reads all intact fragments of a file, and returns whether it ends with one. */
     public static boolean read(Path file, Visitor visitor) throws IOException {
         boolean skipped = false;
@@ -55,7 +110,7 @@ public final class LogFile {
                         visitor.visit(new Fragment(
                                 content,
                                 type <= FIRST,
-                                type == FULL || type == LAST,
+                                endsRecord(type),
                                 skipped,
                                 start + at + HEADER + length));
                     }
@@ -65,6 +120,10 @@ public final class LogFile {
             }
         }
         return !skipped;
+    }
+
+    private static boolean endsRecord(int type) {
+        return type == FULL || type == LAST;
     }
 
     /** The length of the content of the fragment at an offset; -1 if no intact fragment begins there. */
@@ -82,8 +141,8 @@ public final class LogFile {
                 : -1;
     }
 
-    /** RocksDB stores a CRC-32C rotated and with a constant added. */
-    static int checksum(ByteBuffer bytes) {
+    /** Returns the checksum that logs, tables and blob files store: a CRC-32C, rotated and with a constant added. */
+    public static int checksum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes);
         return masked(crc);

@@ -3,13 +3,12 @@ package dev.grapevine.ledger.takeover;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -37,9 +36,6 @@ final class AddedLog implements AutoCloseable {
      */
     private static final long SEQUENCE_GAP = 1L << 24;
 
-    private static final int FIRST = 2;
-    private static final int MIDDLE = 3;
-
     private final Path database;
     private final Path unfinished;
     private final FileChannel file;
@@ -56,7 +52,7 @@ final class AddedLog implements AutoCloseable {
                 unfinished,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PrivateFiles.ofFile(unfinished));
-        this.out = new BufferedOutputStream(Channels.newOutputStream(file), LevelDbFiles.LOG_BLOCK);
+        this.out = new BufferedOutputStream(Channels.newOutputStream(file), LogFile.BLOCK);
     }
 
     /** Adds rows as one write batch. */
@@ -72,38 +68,9 @@ final class AddedLog implements AutoCloseable {
         }
         batch.flush();
         sequence += rows.size();
-        writeRecord(bytes.toByteArray());
-    }
-
-    /** No fragment crosses the end of a block, and the end of a block that is too short for a header is filled with zeros. */
-    private void writeRecord(byte[] record) throws IOException {
-        boolean isFirst = true;
-        for (int at = 0; at < record.length; ) {
-            int left = LevelDbFiles.LOG_BLOCK - (int) (size % LevelDbFiles.LOG_BLOCK);
-            if (left < LevelDbFiles.LOG_HEADER) {
-                write(new byte[left]);
-                continue;
-            }
-            int length = Math.min(left - LevelDbFiles.LOG_HEADER, record.length - at);
-            int ending = isFirst ? LevelDbFiles.FULL : LevelDbFiles.LAST;
-            int continued = isFirst ? FIRST : MIDDLE;
-            write(fragment(at + length == record.length ? ending : continued, record, at, length));
-            at += length;
-            isFirst = false;
-        }
-    }
-
-    static byte[] fragment(int type, byte[] record, int from, int length) {
-        byte[] fragment = new byte[LevelDbFiles.LOG_HEADER + length];
-        ByteBuffer fields = ByteBuffer.wrap(fragment).order(ByteOrder.LITTLE_ENDIAN);
-        fields.putInt(0).putShort((short) length).put((byte) type).put(record, from, length);
-        fields.putInt(0, LevelDbFiles.checksum(fragment, LevelDbFiles.LOG_HEADER - 1, length + 1));
-        return fragment;
-    }
-
-    private void write(byte[] bytes) throws IOException {
-        out.write(bytes);
-        size += bytes.length;
+        byte[] framed = LogFile.frame(bytes.toByteArray(), size);
+        out.write(framed);
+        size += framed.length;
     }
 
     /** Makes the rows part of the database, in a file with the owner and the permissions of its other files. Without rows it does nothing. */

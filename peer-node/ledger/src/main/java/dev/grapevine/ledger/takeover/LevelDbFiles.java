@@ -2,6 +2,7 @@ package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import dev.grapevine.ledger.rocks.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -15,24 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /**
  * Reads the entries in the tables and logs of a LevelDB that is not open. LevelDB's own libraries write to a database when they open it, and
  * RocksDB no longer reads these tables. Entries come in no order, and overwritten ones may be among them.
  */
 final class LevelDbFiles {
-    static final int LOG_BLOCK = 32 << 10;
-    static final int LOG_HEADER = 7;
-    static final int FULL = 1;
-    static final int LAST = 4;
     private static final int FOOTER = 48;
     private static final long TABLE_MAGIC = 0xdb4775248b80fb57L;
     private static final int BLOCK_TRAILER = 5;
     private static final int SNAPPY = 1;
     static final int PUT = 1;
-    private static final int CRC_MASK = 0xa282ead8;
-    private static final int CRC_ROTATION = 15;
 
     /**
      * A write or a deletion.
@@ -59,7 +53,7 @@ final class LevelDbFiles {
             if (file.toString().endsWith(".ldb")) {
                 readTable(file, reader);
             } else {
-                readLog(file, batch -> readBatch(batch, reader));
+                LogFile.readRecords(file, batch -> readBatch(batch.newCodedInput(), reader));
             }
         }
     }
@@ -90,9 +84,12 @@ final class LevelDbFiles {
         LongAccumulator last = new LongAccumulator(Math::max, 0);
         for (Path file : list(folder)) {
             if (file.getFileName().toString().startsWith("MANIFEST-")) {
-                readLog(file, edit -> readSequences(file, edit, last));
+                LogFile.readRecords(file, edit -> readSequences(file, edit.newCodedInput(), last));
             } else if (file.toString().endsWith(".log")) {
-                readLog(file, batch -> last.accumulate(batch.readFixed64() + batch.readFixed32()));
+                LogFile.readRecords(file, record -> {
+                    CodedInputStream batch = record.newCodedInput();
+                    last.accumulate(batch.readFixed64() + batch.readFixed32());
+                });
             }
         }
         return last.get();
@@ -137,33 +134,6 @@ final class LevelDbFiles {
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.sorted().toList();
-        }
-    }
-
-    private interface RecordReader {
-        void read(CodedInputStream record) throws IOException;
-    }
-
-    /** A log consists of blocks, and these of the fragments of write batches. It ends at the first fragment that a crash has torn. */
-    private static void readLog(Path file, RecordReader reader) throws IOException {
-        byte[] log = Files.readAllBytes(file);
-        ByteBuffer numbers = ByteBuffer.wrap(log).order(ByteOrder.LITTLE_ENDIAN);
-        ByteString batch = ByteString.EMPTY;
-        int at = 0;
-        while (at + LOG_HEADER <= log.length) {
-            int length = Short.toUnsignedInt(numbers.getShort(at + Integer.BYTES));
-            int content = at + LOG_HEADER;
-            if (content + length > log.length || numbers.getInt(at) != checksum(log, content - 1, length + 1)) {
-                return;
-            }
-            batch = batch.concat(ByteString.copyFrom(log, content, length));
-            if (log[content - 1] == FULL || log[content - 1] == LAST) {
-                reader.read(batch.newCodedInput());
-                batch = ByteString.EMPTY;
-            }
-            at = content + length;
-            int leftInBlock = LOG_BLOCK - at % LOG_BLOCK;
-            at += leftInBlock < LOG_HEADER ? leftInBlock : 0;
         }
     }
 
@@ -217,7 +187,7 @@ final class LevelDbFiles {
         ByteBuffer trailer =
                 ByteBuffer.wrap(table, offset + size, BLOCK_TRAILER).order(ByteOrder.LITTLE_ENDIAN);
         boolean packed = trailer.get() == SNAPPY;
-        if (trailer.getInt() != checksum(table, offset, size + 1)) {
+        if (trailer.getInt() != LogFile.checksum(ByteBuffer.wrap(table, offset, size + 1))) {
             throw new IOException(file + " is damaged at byte " + offset);
         }
         byte[] stored = Arrays.copyOfRange(table, offset, offset + size);
@@ -234,11 +204,5 @@ final class LevelDbFiles {
             rows.add(Map.entry(key, ByteString.copyFrom(input.readRawBytes(valueSize))));
         }
         return rows;
-    }
-
-    static int checksum(byte[] bytes, int offset, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, offset, length);
-        return Integer.rotateRight((int) crc.getValue(), CRC_ROTATION) + CRC_MASK;
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class AddedLogTest {
         LevelDbFiles.read(database, entry -> earlier.add(entry.sequence()));
         assertThat(LevelDbFiles.lastSequence(database)).isGreaterThanOrEqualTo(Collections.max(earlier));
 
-        for (int size = LevelDbFiles.LOG_BLOCK - 40; size < LevelDbFiles.LOG_BLOCK - 26; size++) {
+        for (int size = LogFile.BLOCK - 40; size < LogFile.BLOCK - 26; size++) {
             ByteString second = ByteString.copyFromUtf8("after " + size);
             try (AddedLog log = new AddedLog(database)) {
                 log.add(Map.of(KEY, ByteString.copyFrom(new byte[size])));

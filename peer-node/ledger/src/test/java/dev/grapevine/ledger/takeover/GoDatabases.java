@@ -3,6 +3,7 @@ package dev.grapevine.ledger.takeover;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ public final class GoDatabases {
         CodedOutputStream fields = CodedOutputStream.newInstance(edit);
         fields.writeUInt32NoTag(4);
         fields.writeUInt64NoTag(lastSequence);
-        Files.write(file, AddedLog.fragment(LevelDbFiles.FULL, edit, 0, edit.length));
+        Files.write(file, LogFile.frame(edit, 0));
     }
 
     public static void writePrivateDataStore(Path directory, Map<ByteString, ByteString> rows) throws IOException {
