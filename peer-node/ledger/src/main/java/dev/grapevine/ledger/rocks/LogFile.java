@@ -53,7 +53,8 @@ public final class LogFile {
         ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(file));
         ByteString record = ByteString.EMPTY;
         for (int start = 0; start < log.limit(); start += BLOCK) {
-            ByteBuffer block = log.slice(start, Math.min(BLOCK, log.limit() - start)).order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer block =
+                    log.slice(start, Math.min(BLOCK, log.limit() - start)).order(ByteOrder.LITTLE_ENDIAN);
             for (int at = 0; at + HEADER <= block.limit(); ) {
                 int length = intactLength(block, at);
                 if (length < 0) {
@@ -108,11 +109,7 @@ public final class LogFile {
                         int type = block.get(at + TYPE_AT);
                         ByteBuffer content = block.slice(at + HEADER, length).order(ByteOrder.LITTLE_ENDIAN);
                         visitor.visit(new Fragment(
-                                content,
-                                type <= FIRST,
-                                endsRecord(type),
-                                skipped,
-                                start + at + HEADER + length));
+                                content, type <= FIRST, endsRecord(type), skipped, start + at + HEADER + length));
                     }
                     skipped = length < 0;
                     at += skipped ? 1 : HEADER + length;

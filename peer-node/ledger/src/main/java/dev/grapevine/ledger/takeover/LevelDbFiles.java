@@ -190,8 +190,12 @@ final class LevelDbFiles {
         if (trailer.getInt() != LogFile.checksum(ByteBuffer.wrap(table, offset, size + 1))) {
             throw new IOException(file + " is damaged at byte " + offset);
         }
-        byte[] stored = Arrays.copyOfRange(table, offset, offset + size);
-        byte[] block = packed ? Snappy.unpack(stored) : stored;
+        byte[] block = Arrays.copyOfRange(table, offset, offset + size);
+        try {
+            block = packed ? Snappy.unpack(block) : block;
+        } catch (IOException e) {
+            throw new IOException(file + " is damaged at byte " + offset + ": " + e.getMessage(), e);
+        }
         int restarts = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN).getInt(block.length - Integer.BYTES);
         CodedInputStream input = CodedInputStream.newInstance(block, 0, block.length - (restarts + 1) * Integer.BYTES);
         List<Map.Entry<ByteString, ByteString>> rows = new ArrayList<>();

@@ -11,12 +11,31 @@ final class Snappy {
     /** A literal's tag holds its length less one up to here; beyond, it says how many bytes hold that. */
     private static final int LONGEST_IN_TAG = 59;
 
+    /** The densest element is a copy of 64 bytes, which takes three. */
+    private static final int HIGHEST_RATIO = 22;
+
     private Snappy() {}
 
-    /** @throws IndexOutOfBoundsException if the bytes are not of that format */
+    /** @throws IOException if the bytes are not in that format, or do not expand to the size that they declare */
     static byte[] unpack(byte[] packed) throws IOException {
         CodedInputStream input = CodedInputStream.newInstance(packed);
-        byte[] output = new byte[input.readRawVarint32()];
+        int size = input.readRawVarint32();
+        if (size < 0 || size / HIGHEST_RATIO > packed.length) {
+            throw new IOException("a compressed block of " + packed.length + " bytes declares the size " + size);
+        }
+        byte[] output = new byte[size];
+        try {
+            if (expand(input, output) < size) {
+                throw new IOException("a compressed block is shorter than it declares");
+            }
+        } catch (IndexOutOfBoundsException e) {
+            throw new IOException("a compressed block refers to bytes outside itself", e);
+        }
+        return output;
+    }
+
+    /** Returns the number of bytes written. */
+    private static int expand(CodedInputStream input, byte[] output) throws IOException {
         int end = 0;
         while (!input.isAtEnd()) {
             int tag = littleEndian(input, 1);
@@ -37,7 +56,7 @@ final class Snappy {
                 }
             }
         }
-        return output;
+        return end;
     }
 
     private static int littleEndian(CodedInputStream input, int bytes) throws IOException {
