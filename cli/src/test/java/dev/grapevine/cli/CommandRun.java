@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 
 /** One run of the command in this JVM, with what it printed. */
@@ -24,6 +26,17 @@ public record CommandRun(int exitCode, String out, String err) {
     /** Returns the parser of all commands. */
     public static CommandLine commandLine() {
         return Grapevine.newCommandLine();
+    }
+
+    /** The names of the top-level commands under each heading of the help. */
+    public static Map<String, List<String>> groups() {
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        for (CommandGroup group : CommandGroup.values()) {
+            groups.put(
+                    group.heading(),
+                    group.commands().stream().map(Grapevine::name).toList());
+        }
+        return groups;
     }
 
     /** Throws if the command would not take these arguments; runs nothing. */

@@ -4,7 +4,10 @@ import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.ConnectionOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,10 +33,11 @@ final class CommandReference {
                 .forEach(each -> collect(each, found));
     }
 
-    /** Returns the page with fresh sections. It keeps the introduction, and each section from its example on. */
+    /** Returns the page with a fresh overview and sections. It keeps the introduction, and each section from its example on. */
     static String updated(String page) {
         List<String> old = List.of(page.split("\n(?=## `)"));
-        List<String> parts = new ArrayList<>(old.subList(0, 1));
+        List<String> parts = new ArrayList<>();
+        parts.add(old.get(0).replaceFirst("\\| group \\|.*\n(\\|.*\n)+", Matcher.quoteReplacement(overview())));
         for (CommandSpec command : commands()) {
             String examples = old.stream()
                     .filter(part -> part.startsWith(heading(command)) && part.contains("```"))
@@ -43,6 +47,26 @@ final class CommandReference {
             parts.add(section(command).stripTrailing() + "\n\n" + examples);
         }
         return String.join("\n", parts);
+    }
+
+    /** The table of the top-level commands, grouped as in the help. */
+    static String overview() {
+        List<CommandSpec> commands = commands();
+        StringBuilder table = new StringBuilder("| group | commands |\n|---|---|\n");
+        CommandRun.groups()
+                .forEach((heading, names) -> table.append(names.stream()
+                        .flatMap(name -> link(name, commands).stream())
+                        .collect(Collectors.joining(", ", "| " + heading + " | ", " |\n"))));
+        return table.toString();
+    }
+
+    /** A link to the first section of a top-level command. It is empty for {@code help}, which has no section. */
+    private static Optional<String> link(String name, List<CommandSpec> commands) {
+        return commands.stream()
+                .map(CommandSpec::qualifiedName)
+                .filter(command -> (command + " ").startsWith("grapevine " + name + " "))
+                .findFirst()
+                .map(command -> "[`" + name + "`](#" + command.replace(' ', '-') + ")");
     }
 
     static String heading(CommandSpec command) {

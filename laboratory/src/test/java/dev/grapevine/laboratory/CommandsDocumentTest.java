@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * docs/commands.md describes every command exactly as its help does, and has an example. With
- * {@code -Dgenerate=true}, the test first rewrites the descriptions and tables, and sorts the sections.
+ * {@code -Dgenerate=true}, the test first rewrites the overview, descriptions and tables, and sorts the sections.
  */
 class CommandsDocumentTest {
     private static final Path PAGE = Checkout.path("docs/commands.md");
@@ -33,6 +33,11 @@ class CommandsDocumentTest {
         } catch (IOException e) {
             throw new AssertionError("docs/commands.md is missing", e);
         }
+    }
+
+    @Test
+    void beginsWithTheGroupsOfTheHelp() {
+        assertThat(document).contains(CommandReference.overview() + "\n");
     }
 
     @Test
