@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.settings.ChaincodeKeys;
 import dev.grapevine.proto.settings.Key;
 import dev.grapevine.proto.settings.Section;
 import java.io.IOException;
@@ -147,8 +148,13 @@ class KeyReferenceTest {
     private static String goPeerTable() {
         return "\n### Keys with a Go peer's default\n\n| key | default under `peer node start` |\n|---|---|\n"
                 + KeyCatalogue.KEYS.stream()
-                        .flatMap(
-                                key -> key.goPeerDefault().map(text -> "| `" + key + "` | `" + text + "` |\n").stream())
+                        .flatMap(key -> goPeerDefault(key).map(text -> "| `" + key + "` | " + text + " |\n").stream())
                         .collect(joining());
+    }
+
+    /** An installation waits for the longer of two timeouts, so the declared default alone would mislead. */
+    private static Optional<String> goPeerDefault(Key<?> key) {
+        String prefix = key.equals(ChaincodeKeys.INSTALL_TIMEOUT) ? "`chaincode.executetimeout`, but at least " : "";
+        return key.goPeerDefault().map(text -> prefix + "`" + text + "`");
     }
 }
