@@ -50,6 +50,9 @@ final class Snappy {
                 int distance = kind == NEAR_COPY
                         ? ((rest >> 3) << Byte.SIZE) | littleEndian(input, 1)
                         : littleEndian(input, kind == COPY ? 2 : 4);
+                if (distance <= 0) {
+                    throw new IOException("a compressed block copies from the distance " + distance);
+                }
                 // Byte by byte, since a copy may overlap what it writes.
                 for (int stop = end + length; end < stop; end++) {
                     output[end] = output[end - distance];

@@ -27,6 +27,8 @@ class SnappyTest {
         "too little output, 03 046162",
         "too much output, 01 046162",
         "a copy from before the start, 07 046162 0503",
+        "a copy from the distance zero, 07 046162 0500",
+        "a copy from a negative distance, 04 046162 03ffffffff 0061",
         "a literal of 2 GiB, 07 fcf0ffff7f 61"
     })
     void damagedInputIsRefused(String damage, String packed) {
