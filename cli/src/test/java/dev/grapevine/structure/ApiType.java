@@ -72,11 +72,13 @@ record ApiType(Class<?> type) {
     }
 
     Stream<Signature> signatures() {
-        Stream<String> supertypes = Stream.concat(
-                        Stream.of(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
+        // Indirect superclasses count too, so that a class can be put between two others.
+        Stream<Type> superclasses = Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .map(Class::getGenericSuperclass);
+        Stream<String> supertypes = Stream.concat(superclasses, Stream.of(type.getGenericInterfaces()))
                 .filter(Objects::nonNull)
                 .map(Type::getTypeName)
-                .filter(name -> !name.matches("java\\.lang\\.(Object|Record|Enum<.*)"))
+                .filter(name -> !name.matches("java\\.lang\\.(Object|Record|Throwable|Enum<.*)"))
                 .map(name -> "is a " + name);
         Stream<Signature> members = Stream.<Member[]>of(
                         type.getConstructors(), type.getDeclaredFields(), type.getDeclaredMethods())

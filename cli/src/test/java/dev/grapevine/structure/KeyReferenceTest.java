@@ -98,7 +98,7 @@ class KeyReferenceTest {
                 });
     }
 
-    private static void assertGenerated(Path file, String expected) throws IOException {
+    static void assertGenerated(Path file, String expected) throws IOException {
         if (Boolean.getBoolean("generate")) {
             Files.writeString(file, expected);
         }

@@ -15,6 +15,7 @@ import dev.grapevine.node.message.Messages;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.extension.ProgramMessage;
 import java.nio.file.Path;
@@ -189,8 +190,8 @@ public final class Cluster implements AutoCloseable {
         if (said.isAccepted()) {
             answer.complete(said.value());
         } else {
-            answer.completeExceptionally(
-                    new IllegalStateException(of.name() + " " + said.rejection().detail()));
+            answer.completeExceptionally(new OperationRefusedException(
+                    of.name() + " " + said.rejection().detail()));
         }
     }
 

@@ -224,7 +224,8 @@ public class GossipMember implements AutoCloseable {
 
     /**
      * Returns the reasons why a load balancer should send no calls to this node: the problems of {@link #health}, and
-     * that a peer is still rejoining its channels, is being drained, or has lost the orderers that its leader reaches.
+     * that a peer is still rejoining its channels, is rebuilding a state, is being drained, or has lost the orderers
+     * that its leader reaches.
      * The future never fails, and completes within seconds.
      */
     public final CompletableFuture<List<FailedCheck>> readiness() {
@@ -242,6 +243,10 @@ public class GossipMember implements AutoCloseable {
     /** Monitors the expiry of an application's certificate with a metric, warnings and a health check. */
     public final void watch(OwnCertificate certificate) {
         runtime.watch(certificate);
+    }
+
+    boolean hasOpenedPort() {
+        return runtime.hasOpenedPort();
     }
 
     private CompletableFuture<Void> change(Consumer<Member> change) {

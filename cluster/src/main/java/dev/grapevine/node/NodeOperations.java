@@ -4,6 +4,8 @@ import dev.grapevine.node.config.OperationsSettings;
 import dev.grapevine.node.health.LastingFailures;
 import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.node.operations.HealthCheck;
 import dev.grapevine.node.operations.LogSpec;
 import dev.grapevine.node.operations.OperationsEndpoint;
 import dev.grapevine.node.operations.OperationsTls;
@@ -11,6 +13,7 @@ import dev.grapevine.node.operations.Pages;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -18,6 +21,9 @@ import java.util.function.UnaryOperator;
 /** The operations endpoint of a node. */
 @PublicApi
 public final class NodeOperations {
+    private static final FailedCheck PORT_CLOSED =
+            new FailedCheck("peer", "is starting: its port is not open yet", "Wait a few seconds.");
+
     private NodeOperations() {}
 
     /**
@@ -37,7 +43,7 @@ public final class NodeOperations {
 
     /**
      * Serves a node that may still be starting, for deployments that use {@code /healthz} as a liveness probe, as
-     * Fabric's do. That route then responds at once and fails only if a restart would help, and {@code /readyz} has the
+     * Fabric's do. Once the node's port is open, that route fails only if a restart would help. {@code /readyz} has the
      * other checks.
      *
      * @param started the future that {@link GossipMember#start} has returned
@@ -50,14 +56,10 @@ public final class NodeOperations {
             PrometheusMeters meters,
             LogSpec logging)
             throws IOException {
-        return start(
-                settings,
-                node,
-                started,
-                version,
-                meters,
-                logging,
-                pages -> pages.addCheck("/healthz", new LastingFailures(node::liveness, System::nanoTime)));
+        HealthCheck liveness = new LastingFailures(node::liveness, System::nanoTime);
+        HealthCheck healthz =
+                () -> node.hasOpenedPort() ? liveness.run() : CompletableFuture.completedFuture(List.of(PORT_CLOSED));
+        return start(settings, node, started, version, meters, logging, pages -> pages.addCheck("/healthz", healthz));
     }
 
     private static Optional<OperationsEndpoint> start(

@@ -27,9 +27,9 @@ public interface NodeParts {
         return List::of;
     }
 
-    /** Returns the reasons why a healthy node should get no clients at present. On the loop. */
-    default List<FailedCheck> unreadiness() {
-        return List.of();
+    /** Runs the readiness checks, in the same two steps as {@link #health}. */
+    default Supplier<List<FailedCheck>> readiness() {
+        return health();
     }
 
     /** Passes the node's duties to other nodes, because it will stop. On the loop. */

@@ -72,6 +72,7 @@ public final class NodeRuntime<P extends NodeParts> {
     private final List<Consumer<P>> attached = new ArrayList<>();
 
     private volatile @Nullable Running<P> running;
+    private volatile boolean hasOpenedPort;
 
     private record Running<P>(P parts, GossipServer server, NodeChecks checks) {}
 
@@ -151,6 +152,7 @@ public final class NodeRuntime<P extends NodeParts> {
         GossipServer server =
                 GossipServer.start(options.listenAddress(), resources, transport, admission, services, meters);
         life.atEnd(server::stop);
+        hasOpenedPort = true;
         parts.open();
         NodeWatch watch = new NodeWatch(loop, meters);
         calls.await(() -> {
@@ -361,6 +363,11 @@ public final class NodeRuntime<P extends NodeParts> {
         return now == null || readiness.isDraining()
                 ? CompletableFuture.completedFuture(life.isStopped() ? List.of(NOT_RUNNING) : List.of())
                 : now.checks().liveness();
+    }
+
+    /** Whether the node has opened its port. This stays true while it restarts with new certificates. */
+    boolean hasOpenedPort() {
+        return hasOpenedPort;
     }
 
     int port() {

@@ -22,9 +22,10 @@ final class Readiness {
     Supplier<List<FailedCheck>> checks(NodeParts parts) {
         askedAt = System.nanoTime();
         Supplier<List<FailedCheck>> health = parts.health();
-        return () -> Stream.concat(
-                        health.get().stream(), isDraining() ? Stream.of(STOPPING) : parts.unreadiness().stream())
-                .toList();
+        Supplier<List<FailedCheck>> readiness = parts.readiness();
+        return () -> isDraining()
+                ? Stream.concat(health.get().stream(), Stream.of(STOPPING)).toList()
+                : readiness.get();
     }
 
     boolean isDraining() {

@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,24 @@ class NodeOperationsTest {
                         .contains("certificate_expiration_timestamp_seconds{certificate=\"enrollment\"} ")
                         .contains("certificate_expiration_timestamp_seconds{certificate=\"server-tls\"} ");
             }
+        }
+    }
+
+    /** Deployment tools take the first 200 as the sign that they can call the peer. */
+    @Test
+    void anEarlyEndpointFailsItsHealthCheckUntilThePortIsOpen(@TempDir Path folder) throws Exception {
+        PrometheusMeters meters = new PrometheusMeters();
+        OperationsSettings settings = OperationsSettings.at("127.0.0.1:0");
+        try (TestMembers members = new TestMembers(folder);
+                GossipMember node = members.create(TestMembers.freeAddress(), meters);
+                OperationsEndpoint endpoint = NodeOperations.startEarly(
+                                settings, node, new CompletableFuture<>(), "1", meters, FIXED)
+                        .orElseThrow()) {
+            assertThat(body(endpoint, "/healthz")).contains("its port is not open yet");
+
+            node.start().join();
+
+            assertThat(body(endpoint, "/healthz")).contains("\"OK\"");
         }
     }
 

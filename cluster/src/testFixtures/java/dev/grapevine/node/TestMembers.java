@@ -32,7 +32,12 @@ public final class TestMembers implements AutoCloseable {
 
     /** A running member; stopped with the others if it is not before. */
     GossipMember start(String address, Meters meters, String... bootstrap) {
-        return start(GossipMember.create(next(address), MemberSettings.of(address, bootstrap), resources, meters));
+        return start(create(address, meters, bootstrap));
+    }
+
+    /** A member that the caller starts and closes. */
+    GossipMember create(String address, Meters meters, String... bootstrap) {
+        return GossipMember.create(next(address), MemberSettings.of(address, bootstrap), resources, meters);
     }
 
     /** The same, with something that it does before it can answer anybody. */

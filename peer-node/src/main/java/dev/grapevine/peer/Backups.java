@@ -3,11 +3,15 @@ package dev.grapevine.peer;
 import dev.grapevine.ledger.backup.CompletedBackup;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.BackupRequest;
 import dev.grapevine.proto.admin.BackupResult;
@@ -38,15 +42,24 @@ public final class Backups {
      */
     public static BackupResult ofStopped(PeerConfiguration configuration, BackupRequest request, Progress progress)
             throws IOException {
-        Path data = configuration.node().fileSystemPath();
+        NodeConfiguration node = configuration.node();
+        return ofStopped(node.fileSystemPath(), node.localMspId(), configuration.services(), request, progress);
+    }
+
+    static BackupResult ofStopped(
+            Path data, MspId organisation, ServiceSettings services, BackupRequest request, Progress progress)
+            throws IOException {
         if (Files.notExists(data.resolve("format"))) {
             throw new IOException(data + " is not the directory of a Grapevine peer: it has no file 'format'");
         }
         try (FolderLock lock = FolderLock.tryTake(data, FolderFormat.CURRENT)
                         .orElseThrow(() -> new IOException(
                                 "another process is using " + data + "; leave out --stopped if the peer is running"));
-                LedgerDirectory ledgers = LedgerDirectory.open(data.resolve("ledgers"), Meters.NONE)) {
-            PeerBackup backup = configuration.services().backups().forPeer(data, ledgers);
+                LedgerDirectory ledgers = LedgerDirectory.open(LedgerFile.rootIn(data), Meters.NONE)) {
+            for (ChannelId channel : ledgers.joined()) {
+                StoredForks.report(ledgers, channel, organisation);
+            }
+            PeerBackup backup = services.backups().forPeer(data, ledgers);
             return result(backup, backup.ofStopped(channel(request), progress));
         }
     }

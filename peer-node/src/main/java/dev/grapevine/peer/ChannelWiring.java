@@ -1,9 +1,12 @@
 package dev.grapevine.peer;
 
+import com.google.common.util.concurrent.MoreExecutors;
+import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.node.LoopCalls;
@@ -14,11 +17,13 @@ import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +34,7 @@ record ChannelWiring(
         ValidationSettings validation,
         ConfiguredTrust trust,
         Path storage,
+        SigningIdentity identity,
         AccessControl access,
         PeerNode node,
         Scheduler loop,
@@ -38,6 +44,7 @@ record ChannelWiring(
 
     /** Opens a channel, and passes it to {@code serve} if that succeeds. */
     Verdict<ChannelId> open(ChannelId channel, Consumer<ServedChannel> serve) {
+        DisagreementFile disagreements = StoredForks.report(ledgers, channel, identity.mspId());
         RocksLedger ledger;
         try {
             ledger = ledgers.open(channel, loop, validation);
@@ -45,7 +52,7 @@ record ChannelWiring(
             return Verdict.rejected("no-ledger", String.valueOf(e.getMessage()));
         }
         try {
-            return join(channel, ledger, serve);
+            return join(channel, ledger, disagreements, serve);
         } catch (RuntimeException e) {
             log.error("Cannot join a channel: channel={}", channel, e);
             ledger.close();
@@ -53,7 +60,8 @@ record ChannelWiring(
         }
     }
 
-    private Verdict<ChannelId> join(ChannelId channel, RocksLedger ledger, Consumer<ServedChannel> serve) {
+    private Verdict<ChannelId> join(
+            ChannelId channel, RocksLedger ledger, DisagreementFile disagreements, Consumer<ServedChannel> serve) {
         Chain chain = ledger.chain();
         Verdict<ChannelSettings> settings = chain.configBlock()
                 .map(block -> trust.open(channel, block))
@@ -63,20 +71,25 @@ record ChannelWiring(
             return Verdict.rejected(settings.rejection());
         }
         ServedChannel served = new ServedChannel(ledger, resources.services(), trust.crypto(), access);
-        DisagreementFile disagreements =
-                DisagreementFile.in(storage.resolve("ledgers").resolve(channel.name()));
+        Runnable checkMembership = () -> ledger.conditions()
+                .set(
+                        Condition.EXCLUDED,
+                        trust.exclusion(channel, identity.serialized()).map(Rejection::toString));
+        Executor inOrder = MoreExecutors.newSequentialExecutor(resources.control());
+        checkMembership.run();
         calls.await(() -> {
             JoinedChannel joined =
                     node.join(settings.value(), ledger, ledger.privateData().orElseThrow(), disagreements);
             joined.lags().add(served::setLag);
+            joined.configurations().add(applied -> inOrder.execute(checkMembership));
             return joined;
         });
         Runnable unusedUntilClosed =
                 ledger.onChange(() -> node.channel(channel).ifPresent(JoinedChannel::announceFirstBlock));
-        serve.accept(served);
         if (!ledgers.marks().has(channel, Mark.UNJOINED)) {
             var unused = PrivateDataTakeover.start(storage, ledger, loop, resources.control());
         }
+        serve.accept(served);
         return Verdict.accepted(channel);
     }
 

@@ -258,8 +258,8 @@ public final class GossipPeer extends GossipMember {
                 () -> runtime.ask(parts -> NetworkView.of(parts.member())),
                 channel -> parts().channels().open().find(channel).map(ServedChannel::readable),
                 () -> health().thenCombine(
-                                runtime.onServices(() -> parts().chaincodeFaults()),
-                                (own, chaincodes) -> Stream.concat(own.stream(), chaincodes.stream())
+                                runtime.onServices(() -> parts().notices()),
+                                (failed, notices) -> Stream.concat(failed.stream(), notices.stream())
                                         .toList()));
     }
 

@@ -3,11 +3,14 @@ package dev.grapevine.peer;
 import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.commit.LedgerDirectory;
-import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
+import dev.grapevine.ledger.lifecycle.ChannelLifecycle;
+import dev.grapevine.ledger.lifecycle.ChannelLifecycles;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.takeover.Takeover;
-import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
@@ -16,14 +19,9 @@ import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,6 +37,8 @@ final class NodeChannels implements ChannelAdministration {
     /** Channels that are opened at once: most of the time goes to waiting for the disk. */
     private static final int LANES = 8;
 
+    private static final Rejection STOPPING = new Rejection("stopping", "the node is stopping");
+
     private final LedgerDirectory ledgers;
     private final ChannelWiring wiring;
     private final PeerOptions options;
@@ -47,17 +47,10 @@ final class NodeChannels implements ChannelAdministration {
     private final Executor changes;
 
     private final ServedChannels open;
-    /** The channel that an administrator wanted to join last, if this node failed. */
-    private volatile Map<ChannelId, String> unjoined = Map.of();
-    /** The channels of a Go peer in this folder that could not be taken over, until they are joined or left. */
-    private final Map<ChannelId, String> notTakenOver = new ConcurrentHashMap<>();
-
+    private final ChannelLifecycles lifecycles;
     private final SnapshotJoining snapshots = new SnapshotJoining(this::joinWith);
     private final AtomicBoolean opening = new AtomicBoolean();
     private boolean frozen;
-
-    /** The channels that are closed for a repair, and are neither opened, joined nor left meanwhile. */
-    private final Set<ChannelId> inRepair = new HashSet<>();
 
     private Consumer<ServedChannel> whenOpened = channel -> {};
 
@@ -67,7 +60,8 @@ final class NodeChannels implements ChannelAdministration {
         this.options = options;
         this.control = control;
         this.changes = MoreExecutors.newSequentialExecutor(control);
-        this.open = new ServedChannels(options.nodeOptions().storage());
+        this.lifecycles = ledgers.lifecycles();
+        this.open = new ServedChannels(options.nodeOptions().storage(), lifecycles);
     }
 
     /** Sets who is told of every channel that is open from now on. */
@@ -77,9 +71,9 @@ final class NodeChannels implements ChannelAdministration {
 
     /** Opens every channel that this node, or a Go peer before it, had joined; one that cannot be opened is reported and left out. */
     synchronized void openAll() throws IOException {
-        notTakenOver.putAll(
-                new Takeover(options.nodeOptions().storage(), options.snapshots(), ledgers, wiring.validation())
-                        .copyChains());
+        new Takeover(options.nodeOptions().storage(), options.snapshots(), ledgers, wiring.validation())
+                .copyChains()
+                .forEach((channel, why) -> lifecycles.of(channel).conditions().raise(Condition.JOIN_FAILED, why));
         Queue<ChannelId> left = new ConcurrentLinkedQueue<>(ledgers.joined());
         CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(() -> openEach(left), control))
                         .limit(LANES)
@@ -89,8 +83,10 @@ final class NodeChannels implements ChannelAdministration {
 
     private void openEach(Queue<ChannelId> left) {
         for (ChannelId next = left.poll(); next != null; next = left.poll()) {
-            if (ledgers.marks().has(next, Mark.PAUSED)) {
+            if (lifecycles.of(next).phase() == Phase.PAUSED) {
                 log.info("Skipping a paused channel: channel={}", next);
+                StoredForks.report(
+                        ledgers, next, options.nodeOptions().identity().mspId());
             } else {
                 open(next);
             }
@@ -99,7 +95,7 @@ final class NodeChannels implements ChannelAdministration {
 
     /** Tries again those that could not be opened: the disk or the file handles that they lacked may be there now. */
     void openMissing() {
-        if (!open.unopened().isEmpty() && !opening.getAndSet(true)) {
+        if (!lifecycles.with(Condition.CLOSED).isEmpty() && !opening.getAndSet(true)) {
             changes.execute(() -> {
                 try {
                     openUnopened();
@@ -112,8 +108,9 @@ final class NodeChannels implements ChannelAdministration {
 
     private synchronized void openUnopened() {
         if (!frozen) {
-            open.unopened().keySet().stream()
-                    .filter(channel -> !inRepair.contains(channel))
+            lifecycles.with(Condition.CLOSED).stream()
+                    .map(ActiveCondition::channel)
+                    .filter(channel -> lifecycles.of(channel).phase() == Phase.UNOPENED)
                     .forEach(this::open);
         }
     }
@@ -124,7 +121,11 @@ final class NodeChannels implements ChannelAdministration {
             open.add(served);
             whenOpened.accept(served);
         });
-        if (!opened.isAccepted() && open.fail(channel, opened.rejection().toString())) {
+        if (!opened.isAccepted()
+                && lifecycles
+                        .of(channel)
+                        .conditions()
+                        .raise(Condition.CLOSED, opened.rejection().toString())) {
             log.error("Cannot open a channel; retrying: channel={} reason={}", channel, opened.rejection());
         }
         return opened;
@@ -140,24 +141,7 @@ final class NodeChannels implements ChannelAdministration {
         return busy.<Verdict<ChannelId>>map(Verdict::rejected)
                 .orElseGet(() -> ChannelConfig.ofBlock(
                                 configBlock, options.nodeOptions().provider())
-                        .then(config -> unlessJoined(config.channel()))
-                        .then(channel -> create(channel, configBlock))
-                        .then(this::open));
-    }
-
-    private synchronized Verdict<ChannelId> unlessJoined(ChannelId channel) {
-        if (frozen) {
-            return Verdict.rejected("stopping", "the node is stopping");
-        }
-        if (inRepair.contains(channel)) {
-            return beingRepaired(channel);
-        }
-        if (ledgers.marks().has(channel, Mark.PAUSED)) {
-            return Verdict.rejected("paused", "ledger [" + channel + "] already exists with state [INACTIVE]");
-        }
-        return open.find(channel).isPresent()
-                ? Verdict.rejected("joined-already", "channel " + channel + " is joined already")
-                : Verdict.accepted(channel);
+                        .then(config -> create(config.channel(), configBlock)));
     }
 
     private Verdict<ChannelId> create(ChannelId channel, Block genesis) {
@@ -193,19 +177,14 @@ final class NodeChannels implements ChannelAdministration {
         } catch (IOException e) {
             return Verdict.rejected("bad-snapshot", String.valueOf(e.getMessage()));
         }
-        return unlessJoined(snapshot.metadata().channel())
-                .then(channel -> create(channel, () -> {
-                    if (ledgers.contains(channel)) {
-                        ledgers.rejoin(channel, snapshot.metadata().last());
-                    } else {
-                        ledgers.create(snapshot, wiring.validation());
-                    }
-                }))
-                .then(this::openJoined);
-    }
-
-    private synchronized Verdict<ChannelId> openJoined(ChannelId channel) {
-        return unlessJoined(channel).then(this::open);
+        ChannelId channel = snapshot.metadata().channel();
+        return create(channel, () -> {
+            if (ledgers.contains(channel)) {
+                ledgers.rejoin(channel, snapshot.metadata().last());
+            } else {
+                ledgers.create(snapshot, wiring.validation());
+            }
+        });
     }
 
     /** Makes a ledger, or takes one back. */
@@ -213,19 +192,40 @@ final class NodeChannels implements ChannelAdministration {
         void run() throws IOException;
     }
 
+    /** The creation may take minutes and needs no lock, because its phase keeps other changes away from the channel. */
     private Verdict<ChannelId> create(ChannelId channel, Creation creation) {
+        ChannelLifecycle lifecycle = lifecycles.of(channel);
+        Optional<Rejection> refusal = beginCreation(lifecycle);
+        if (refusal.isPresent()) {
+            return Verdict.rejected(refusal.get());
+        }
+        try {
+            return attempt(lifecycle, creation).then(this::openCreated);
+        } finally {
+            lifecycle.end(Phase.CREATING);
+        }
+    }
+
+    private synchronized Optional<Rejection> beginCreation(ChannelLifecycle lifecycle) {
+        return frozen ? Optional.of(STOPPING) : lifecycle.tryEnter(Phase.CREATING);
+    }
+
+    private static Verdict<ChannelId> attempt(ChannelLifecycle lifecycle, Creation creation) {
         try {
             creation.run();
-            notTakenOver.remove(channel);
-            unjoined = Map.of();
-            return Verdict.accepted(channel);
+            lifecycle.conditions().clear(Condition.JOIN_FAILED);
+            return Verdict.accepted(lifecycle.channel());
         } catch (IllegalArgumentException | InvalidSnapshotException e) {
             return Verdict.rejected("wrong-beginning", String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException e) {
-            String why = "the ledger of " + channel + " cannot be created: " + e.getMessage();
-            unjoined = Map.of(channel, why);
+            String why = "the ledger of " + lifecycle.channel() + " cannot be created: " + e.getMessage();
+            lifecycle.conditions().raise(Condition.JOIN_FAILED, why);
             return Verdict.rejected("no-ledger", why);
         }
+    }
+
+    private synchronized Verdict<ChannelId> openCreated(ChannelId channel) {
+        return frozen ? Verdict.rejected(STOPPING) : open(channel);
     }
 
     @Override
@@ -234,21 +234,15 @@ final class NodeChannels implements ChannelAdministration {
     }
 
     private synchronized Verdict<ChannelId> leaveNow(ChannelId channel) {
-        if (inRepair.contains(channel)) {
-            return beingRepaired(channel);
-        }
-        boolean wanted = unjoined.containsKey(channel);
-        if (wanted) {
-            unjoined = Map.of();
-        }
-        wanted |= notTakenOver.remove(channel) != null;
-        boolean unopened = open.unopened().containsKey(channel);
-        Optional<ServedChannel> left = open.remove(channel);
-        if (left.isPresent()) {
-            wiring.close(left.get());
-        } else if (!unopened && !wanted) {
+        Optional<ChannelLifecycle> joined = lifecycles.find(channel).filter(ChannelLifecycle::isExpectedToServe);
+        if (joined.isEmpty()) {
             return Verdict.rejected(NOT_JOINED, "channel " + channel + " is not joined");
         }
+        Optional<Rejection> refusal = joined.get().tryEnter(Phase.LEFT);
+        if (refusal.isPresent()) {
+            return Verdict.rejected(refusal.get());
+        }
+        open.remove(channel).ifPresent(wiring::close);
         try {
             ledgers.leave(channel);
             return Verdict.accepted(channel);
@@ -258,10 +252,6 @@ final class NodeChannels implements ChannelAdministration {
         }
     }
 
-    private static Verdict<ChannelId> beingRepaired(ChannelId channel) {
-        return Verdict.rejected("being-repaired", "the ledger of channel " + channel + " is being repaired");
-    }
-
     /** Works on the files of a ledger. */
     interface Repair<T> {
         T run() throws IOException;
@@ -269,48 +259,23 @@ final class NodeChannels implements ChannelAdministration {
 
     /** Closes a channel for a repair on the calling thread, and then opens it again unless it is paused. */
     <T> T whileClosed(ChannelId channel, Repair<T> repair) throws IOException {
-        boolean paused = ledgers.marks().has(channel, Mark.PAUSED);
-        reserveForRepair(channel);
+        ChannelLifecycle lifecycle = lifecycles.of(channel);
+        synchronized (this) {
+            lifecycle.enter(Phase.REPAIRING);
+        }
         try {
             synchronized (this) {
-                Optional<ServedChannel> served = open.find(channel);
-                if (!paused) {
-                    open.suspend(channel, "its ledger is being repaired");
-                }
-                served.ifPresent(wiring::close);
+                open.remove(channel).ifPresent(wiring::close);
             }
             return repair.run();
         } finally {
             synchronized (this) {
-                inRepair.remove(channel);
-                if (!paused && !frozen) {
+                lifecycle.end(Phase.REPAIRING);
+                if (lifecycle.phase() == Phase.UNOPENED && !frozen) {
                     open(channel);
                 }
             }
         }
-    }
-
-    private synchronized void reserveForRepair(ChannelId channel) throws IOException {
-        if (!ledgers.joined().contains(channel)) {
-            throw new IOException("this peer has left channel " + channel + " since the repair began");
-        }
-        inRepair.add(channel);
-    }
-
-    /** The reasons why channels do not run as they should. Takes some signature checks. */
-    ChannelFaults faults() {
-        Map<ChannelId, String> excluded = new TreeMap<>();
-        open.names()
-                .forEach(channel -> wiring.trust()
-                        .exclusion(channel, options.nodeOptions().identity().serialized())
-                        .ifPresent(why -> excluded.put(channel, why.toString())));
-        Map<ChannelId, String> failed = new TreeMap<>(notTakenOver);
-        failed.putAll(unjoined);
-        Map<ChannelId, String> unwritable = new TreeMap<>();
-        open.all()
-                .forEach(
-                        channel -> channel.ledger().writeFailure().ifPresent(why -> unwritable.put(channel.id(), why)));
-        return new ChannelFaults(failed, open.unopened(), excluded, unwritable);
     }
 
     /** Those that are open, for whoever asks for something in them. */
@@ -329,6 +294,7 @@ final class NodeChannels implements ChannelAdministration {
     /** Closes all ledgers, after the node has stopped. */
     synchronized void close() {
         for (ServedChannel channel : open.all()) {
+            lifecycles.of(channel.id()).end(Phase.OPEN);
             open.remove(channel.id());
             channel.ledger().close();
         }

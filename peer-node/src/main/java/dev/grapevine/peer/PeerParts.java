@@ -12,6 +12,7 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.MemberPorts;
 import dev.grapevine.node.NodeOptions;
@@ -21,12 +22,9 @@ import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.peer.config.CouchDbSettings;
 import dev.grapevine.peer.config.ServiceSettings;
-import dev.grapevine.peer.health.ChannelFaults;
 import dev.grapevine.peer.health.HealthWatch;
-import dev.grapevine.peer.health.PeerHealth;
 import dev.grapevine.peer.orderer.GrpcOrdererStreams;
 import dev.grapevine.peer.orderer.OrdererTls;
-import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.replication.PeerSettings;
@@ -62,6 +60,9 @@ final class PeerParts implements NodeParts {
     /** How often channels are tried again that could not be opened. */
     private static final Duration OPENING = Duration.ofSeconds(10);
 
+    /** How often the metrics of derived conditions are set. */
+    private static final Duration METRICS = Duration.ofSeconds(5);
+
     private static final Logger log = LoggerFactory.getLogger(PeerParts.class);
 
     private final PeerOptions options;
@@ -75,6 +76,7 @@ final class PeerParts implements NodeParts {
     private final PeerVerification verification;
     private final PeerAdmin admin;
     private final HealthWatch watch;
+    private final ChannelChecks checks;
     private final List<ServerServiceDefinition> services;
 
     PeerParts(
@@ -92,7 +94,7 @@ final class PeerParts implements NodeParts {
         runtime.atEnd(GoPeerLock.take(options.nodeOptions().storage())::close);
         adoptShadow(options);
         LedgerDirectory ledgers =
-                LedgerDirectory.open(options.nodeOptions().storage().resolve("ledgers"), options.snapshots(), meters);
+                LedgerDirectory.open(LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), meters);
         runtime.atEnd(ledgers::close);
         node = runtime.calls().await(() -> new PeerNode(ports(trust, transport), options.settings()));
         ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());
@@ -101,6 +103,7 @@ final class PeerParts implements NodeParts {
                 validation(options, resources.workers()),
                 trust,
                 options.nodeOptions().storage(),
+                options.nodeOptions().identity(),
                 access,
                 node,
                 runtime.loop(),
@@ -108,7 +111,11 @@ final class PeerParts implements NodeParts {
                 resources);
         channels = new NodeChannels(wiring, options, resources.control());
         runtime.atEnd(channels::close);
-        watch = new HealthWatch(runtime.loop(), node);
+        watch = new HealthWatch(
+                runtime.loop(),
+                node,
+                id -> channels.open().find(id).map(served -> served.ledger().conditions()));
+        checks = new ChannelChecks(ledgers.lifecycles(), options.get(ServiceKeys.READINESS_IGNORE_CHANNELS));
         PeerServices forClients = new PeerServices(
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
@@ -201,6 +208,12 @@ final class PeerParts implements NodeParts {
         return node;
     }
 
+    /** What the status page shows besides the failed health checks: passing conditions, and chaincodes that do not run as they should. */
+    List<FailedCheck> notices() {
+        return Stream.concat(checks.passing().stream(), chaincodeFaults().stream())
+                .toList();
+    }
+
     /** The chaincodes that do not run as they should. They are no part of the peer's health: restarting the peer would not help. */
     List<FailedCheck> chaincodeFaults() {
         return channels.open().names().stream()
@@ -246,6 +259,7 @@ final class PeerParts implements NodeParts {
     public void begin() {
         runtime.atEnd(channels::freeze);
         runtime.loop().execute(watch::start);
+        runtime.atEnd(runtime.loop().every(METRICS, checks.lifecycles()::publish)::cancel);
         runtime.loop().every(OPENING, channels::openMissing);
         runtime.loop().every(PeerPruning.PERIOD, pruning::applyRetention);
         runtime.loop().every(PeerVerification.PERIOD, verification::verifyDue);
@@ -258,22 +272,20 @@ final class PeerParts implements NodeParts {
 
     @Override
     public Supplier<List<FailedCheck>> health() {
-        ChannelFaults faults = channels.faults();
-        return () -> Stream.concat(verification.faults().stream(), PeerHealth.judge(faults, watch.facts()).stream())
-                .toList();
+        return () -> {
+            watch.report();
+            return checks.health();
+        };
     }
 
     @Override
-    public List<FailedCheck> unreadiness() {
-        Stream<FailedCheck> starting = node.rejoin().waitsFor().stream()
-                .map(what -> new FailedCheck("peer", "is starting: it waits for " + what, "Wait a few seconds."));
-        Stream<FailedCheck> cutOff = node.channels().stream()
-                .filter(JoinedChannel::isCutOffFromOrderers)
-                .map(channel -> new FailedCheck(
-                        "channel " + channel.id(),
-                        "reaches no orderer, although its leader does",
-                        "Look for 'Cannot pull blocks' in the log. Submissions through this peer would fail."));
-        return Stream.concat(starting, cutOff).toList();
+    public Supplier<List<FailedCheck>> readiness() {
+        return () -> {
+            watch.report();
+            Stream<FailedCheck> starting = node.rejoin().waitsFor().stream()
+                    .map(what -> new FailedCheck("peer", "is starting: it waits for " + what, "Wait a few seconds."));
+            return Stream.concat(checks.readiness().stream(), starting).toList();
+        };
     }
 
     @Override

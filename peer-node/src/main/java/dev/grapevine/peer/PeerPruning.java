@@ -1,7 +1,10 @@
 package dev.grapevine.peer;
 
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.lifecycle.Operation;
+import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.ledger.prune.Pruner;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.peer.config.RetentionSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
@@ -9,6 +12,7 @@ import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.PruneRequest;
 import dev.grapevine.proto.admin.PruneResult;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
@@ -46,7 +50,7 @@ final class PeerPruning {
     PeerPruning(ServedChannels channels, PeerOptions options, Executor control) {
         this.channels = channels;
         this.retention = options.serviceSettings().retention();
-        this.managed = List.of(options.nodeOptions().storage().resolve("ledgers"), options.snapshots());
+        this.managed = List.of(LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots());
         this.control = control;
     }
 
@@ -128,10 +132,9 @@ final class PeerPruning {
             failures.remove(channel.id());
         } catch (IOException | RuntimeException e) {
             String reason = Printable.reason(e);
-            // A rebuild or a scan ends by itself, but stopped validation does not.
             if (channel.ledger().isClosed()
-                    || (e instanceof IllegalStateException
-                            && channel.ledger().obstacle().isEmpty())) {
+                    || (e instanceof OperationRefusedException
+                            && channel.ledger().conditions().rule(Operation.PRUNE) != Rule.NO)) {
                 log.debug("Pruning is postponed: channel={} reason={}", channel.id(), reason);
             } else if (!reason.equals(failures.put(channel.id(), reason))) {
                 log.warn("Pruning failed and is retried every minute: channel={} reason={}", channel.id(), reason);

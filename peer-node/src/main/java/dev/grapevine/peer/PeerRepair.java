@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.pvtstore.PrivateSalvage;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.RepairOutcome;
@@ -15,6 +16,7 @@ import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.RepairedLedger;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.services.ServedChannel;
 import java.io.IOException;
 import java.util.List;
@@ -39,9 +41,10 @@ record PeerRepair(
         return Repairs.each(options, ledgers, request, channel -> {
             RepairedLedger.Builder ledger = Repairs.describe(channel, repair(channel, request, progress));
             Optional<RocksLedger> open = find(channel);
-            if (open.isEmpty() && channels.open().unopened().containsKey(channel)) {
-                throw new IOException("its files are intact, but it cannot be opened: "
-                        + channels.open().unopened().get(channel));
+            Optional<String> closed =
+                    ledgers.lifecycles().of(channel).conditions().detail(Condition.CLOSED);
+            if (closed.isPresent()) {
+                throw new IOException("its files are intact, but it cannot be opened: " + closed.get());
             }
             if (open.isPresent()
                     && (ledger.getRebuilt()
@@ -60,7 +63,7 @@ record PeerRepair(
 
     private RepairOutcome repair(ChannelId channel, RepairRequest request, Progress progress) throws IOException {
         Optional<RocksLedger> open =
-                find(channel).filter(ledger -> ledger.writeFailure().isEmpty());
+                find(channel).filter(ledger -> !ledger.conditions().has(Condition.UNWRITABLE));
         if (open.isPresent()) {
             List<String> damage = verification.verify(open.get(), 0, progress).getDamageList();
             Chain chain = open.get().chain();
@@ -89,7 +92,7 @@ record PeerRepair(
             MissingPrivateData missing = reports.missingPrivateData(
                             ledger.channel(), idle % LOOKS_PER_REQUEST == 0, PrivateSalvage.MAX_LISTED)
                     .join()
-                    .orElseThrow(() -> new IllegalStateException("channel " + ledger.channel() + " was closed"));
+                    .orElseThrow(() -> new OperationRefusedException("channel " + ledger.channel() + " was closed"));
             long sets = missing.getCollectionsList().stream()
                     .mapToLong(MissingCollection::getSets)
                     .sum();

@@ -5,7 +5,9 @@ import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERIFIED_TIMESTAM
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.backup.PackageFiles;
 import dev.grapevine.ledger.commit.RocksLedger;
-import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Meters;
@@ -72,11 +74,11 @@ final class PeerVerification {
         Predicate<ChannelId> wanted =
                 channel -> !request.hasChannel() || channel.name().equals(request.getChannel());
         VerifyResult.Builder result = VerifyResult.newBuilder();
-        channels.unopened().forEach((channel, why) -> {
-            if (wanted.test(channel)) {
-                result.addLedgersBuilder().setChannel(channel.name()).addDamage("it cannot be opened: " + why);
+        for (ActiveCondition closed : channels.lifecycles().with(Condition.CLOSED)) {
+            if (wanted.test(closed.channel())) {
+                result.addLedgersBuilder().setChannel(closed.channel().name()).addDamage("it " + closed.reason());
             }
-        });
+        }
         for (ServedChannel channel : channels.all()) {
             if (wanted.test(channel.id())) {
                 result.addLedgers(verify(channel.ledger(), rate, progress));
@@ -92,9 +94,7 @@ final class PeerVerification {
     VerifiedLedger verify(RocksLedger ledger, long rate, Progress progress) throws IOException {
         long blocks = ledger.chain().height() - ledger.chain().first();
         Pace pace = new Pace(rate << 20, status -> {
-            if (ledger.isClosed()) {
-                throw new IllegalStateException(ledger.obstacle().orElseThrow());
-            }
+            ledger.requireOpen();
             progress.report(status);
         });
         List<String> damage = ledger.audit().run(pace);
@@ -136,7 +136,7 @@ final class PeerVerification {
             Optional<Instant> last = lastVerified(ledger.channel());
             last.ifPresent(time -> publish(ledger.channel(), time));
             // A read may have met only a passing fault, which must not keep the peer unhealthy for a whole interval.
-            boolean isSuspected = ledger.damage().isPresent() && !confirmed.contains(ledger.channel());
+            boolean isSuspected = ledger.conditions().has(Condition.DAMAGED) && !confirmed.contains(ledger.channel());
             // A time in the future comes from a clock that was wrong.
             if (isSuspected
                     || last.filter(time -> Duration.between(time, clock.get())
@@ -157,7 +157,7 @@ final class PeerVerification {
     }
 
     private DurableFile file(ChannelId channel) {
-        return new DurableFile(data.resolve("ledgers").resolve(channel.name()).resolve("verified"));
+        return new DurableFile(LedgerFile.VERIFIED.in(data, channel));
     }
 
     private Optional<Instant> lastVerified(ChannelId channel) throws IOException {
@@ -180,18 +180,5 @@ final class PeerVerification {
 
     private void publish(ChannelId channel, Instant time) {
         LEDGER_VERIFIED_TIMESTAMP_SECONDS.in(meters, channel.name()).set((double) time.getEpochSecond());
-    }
-
-    /** The health checks that fail because an open ledger is damaged. */
-    List<FailedCheck> faults() {
-        return channels.all().stream()
-                .flatMap(
-                        channel -> channel.ledger().damage().stream()
-                                .map(
-                                        damage -> new FailedCheck(
-                                                "channel " + channel.id(),
-                                                "has a damaged ledger: " + damage,
-                                                "Run 'grapevine ledger repair', and check the health of the disk. Backups are refused until then.")))
-                .toList();
     }
 }

@@ -14,6 +14,7 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.RepairedLedger;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ public final class Repairs {
         for (ChannelId channel : channels) {
             try {
                 result.addLedgers(step.repair(channel));
-            } catch (IOException | UncheckedIOException | LedgerException e) {
+            } catch (IOException | UncheckedIOException | LedgerException | OperationRefusedException e) {
                 log.error("Cannot repair a ledger: channel={} reason={}", channel, Printable.reason(e));
                 result.addLedgersBuilder().setChannel(channel.name()).setFailure(Printable.reason(e));
             }

@@ -1,8 +1,11 @@
 package dev.grapevine.peer;
 
+import static dev.grapevine.ledger.lifecycle.Operation.ROLLBACK;
+
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.Restore;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
@@ -11,6 +14,7 @@ import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.ledger.takeover.GoPeerSurvey;
 import dev.grapevine.ledger.takeover.HandBack;
@@ -127,14 +131,14 @@ public final class StoppedPeer {
             Path directory, MspId organisation, PeerSettings settings, ServiceSettings services, Operation operation)
             throws IOException {
         Path snapshots = PeerOptions.snapshots(directory, services);
-        if (!Files.isDirectory(directory.resolve("ledgers")) && !Files.isDirectory(directory.resolve("ledgersData"))) {
+        if (!Files.isDirectory(LedgerFile.rootIn(directory)) && !Files.isDirectory(directory.resolve("ledgersData"))) {
             throw new NoLedgersException(directory);
         }
         try (FolderLock lock = FolderLock.tryTake(directory, FolderFormat.CURRENT)
                         .orElseThrow(() -> new IOException(
                                 BUSY + "lock is already acquired on file " + directory.resolve("lock")));
                 GoPeerLock goPeer = GoPeerLock.take(directory);
-                LedgerDirectory ledgers = LedgerDirectory.open(directory.resolve("ledgers"), snapshots, Meters.NONE)) {
+                LedgerDirectory ledgers = LedgerDirectory.open(LedgerFile.rootIn(directory), snapshots, Meters.NONE)) {
             ValidationSettings validation = PeerParts.validation(
                     organisation, settings, services, SignatureProvider.bouncyCastle(), ForkJoinPool.commonPool());
             operation.run(new StoppedPeer(directory, snapshots, validation, lock, ledgers));
@@ -147,7 +151,7 @@ public final class StoppedPeer {
     public void pause(String name) throws IOException {
         ChannelId channel = existing(name, "");
         lock.claim();
-        ledgers.marks().set(channel, Mark.PAUSED);
+        ledgers.pause(channel);
         LOG.info("The channel [{}] has been successfully paused", channel);
     }
 
@@ -167,7 +171,7 @@ public final class StoppedPeer {
         ChannelId channel = existing(name, "unjoin channel [" + name + "]: ");
         lock.claim();
         // The pause keeps a half-removed channel closed, and lets a repeated command find it.
-        ledgers.marks().set(channel, Mark.PAUSED);
+        ledgers.pause(channel);
         if (takeover.offers(channel)) {
             ledgers.marks().set(channel, Mark.UNJOINED);
             LOG.warn("The Go peer's files still contain the channel's blocks and private data: channel={}", channel);
@@ -300,7 +304,7 @@ public final class StoppedPeer {
         lock.claim();
         List<String> partial = new ArrayList<>();
         for (ChannelId channel : channels) {
-            if (ledgers.contains(channel) ? isKnownToBePartial(channel) : !takeover.hasGenesis(channel)) {
+            if (ledgers.contains(channel) ? refusesRollback(channel) : !takeover.hasGenesis(channel)) {
                 partial.add(channel.name());
             }
         }
@@ -311,9 +315,9 @@ public final class StoppedPeer {
     }
 
     /** A ledger that is too damaged to tell must not block the other channels. Its own repair refuses if it lacks its first blocks. */
-    private boolean isKnownToBePartial(ChannelId channel) {
-        try {
-            return ledgers.beganWithSnapshot(channel);
+    private boolean refusesRollback(ChannelId channel) {
+        try (BlockStore store = ledgers.openStore(channel)) {
+            return store.conditions().rule(ROLLBACK).refuses();
         } catch (LedgerException e) {
             if (e.damage().isEmpty()) {
                 throw e;

@@ -184,6 +184,51 @@ class AdoptionTest {
         assertThatThrownBy(() -> start(options(directory))).hasMessageContaining("mount the volume");
     }
 
+    @Test
+    void whatOfflineCommandsDecidedBeforeTheFirstStartAppliesToTheAdoptedLedgers() throws Exception {
+        PeerOptions options = options(shadowOnce(root.resolve("shadow")));
+        StoppedPeer.change(options, peer -> {
+            peer.resume("lab");
+            peer.pause("other");
+        });
+
+        try (GossipPeer peer = start(options)) {
+            assertThat(root.resolve("shadow/ledgers")).doesNotExist();
+            assertThat(peer.channels()).containsExactly(LAB);
+        }
+    }
+
+    @Test
+    void aChannelThatWasUnjoinedBeforeTheFirstStartIsNotAdopted() throws Exception {
+        PeerOptions options = options(shadowOnce(root.resolve("shadow")));
+        StoppedPeer.change(options, peer -> peer.unjoin("lab"));
+
+        try (GossipPeer peer = start(options)) {
+            assertThat(root.resolve("shadow/ledgers")).doesNotExist();
+            assertThat(peer.channels()).containsExactly(new ChannelId("other"));
+        }
+    }
+
+    /** This is the last remedy for a fork. */
+    @Test
+    void anAdoptedChannelCanBeUnjoinedAndJoinedFromASnapshot() throws Exception {
+        PeerOptions options = options(shadowOnce(root.resolve("shadow")));
+        Path snapshot;
+        try (GossipPeer peer = start(options)) {
+            assertAdopted(peer);
+            snapshot = Files.move(peer.admin().snapshot(LAB).join(), root.resolve("snapshot"));
+        }
+        StoppedPeer.change(options, peer -> {
+            peer.unjoin("lab");
+            peer.unjoin("other");
+        });
+
+        try (GossipPeer peer = start(options)) {
+            assertThat(peer.join(snapshot).join().value()).isEqualTo(LAB);
+            assertThat(peer.ledger(LAB).height()).isEqualTo(31);
+        }
+    }
+
     /** In containers, all peers have the same {@code peer.fileSystemPath}. */
     @Test
     void aSecondPeerWithTheSamePathDoesNotShareLinkedLedgers(@TempDir(factory = InMemory.class) Path volume)

@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import static dev.grapevine.node.Eventually.eventually;
 import static dev.grapevine.peer.TestNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -60,6 +61,8 @@ class ForkedPeerTest {
                                     + " transaction 0 is VALID at this peer"));
             assertThat(third.health().join()).isEmpty();
             assertThat(fourth.health().join()).isEmpty();
+            assertThatThrownBy(forked.admin().snapshot(CHANNEL)::join).hasMessageContaining("has forked");
+            assertThat(forked.admin().backup().join().getWarning()).contains("has forked");
 
             forked.admin().rebuild(CHANNEL, 0).join();
 

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.Meters;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,13 +104,15 @@ class GossipPeerLifeTest {
         Files.writeString(missing, "damaged");
         GossipPeer peer = network.start(options);
         NodeChannels channels = peer.parts().channels();
-        assertThat(channels.faults().unopened()).containsOnlyKeys(CHANNEL);
+        assertThat(channels.open().lifecycles().with(Condition.CLOSED))
+                .map(ActiveCondition::channel)
+                .containsExactly(CHANNEL);
 
         Files.write(missing, content);
         channels.openMissing();
 
         eventually(() -> assertThat(peer.channels()).containsExactly(CHANNEL));
-        assertThat(channels.faults().unopened()).isEmpty();
+        assertThat(channels.open().lifecycles().with(Condition.CLOSED)).isEmpty();
     }
 
     @Test
@@ -173,10 +177,11 @@ class GossipPeerLifeTest {
         GossipPeer damaged = network.start(options);
 
         assertThat(damaged.channels()).isEmpty();
-        assertThat(damaged.health().join()).singleElement().satisfies(failure -> {
-            assertThat(failure.component()).isEqualTo("channel " + CHANNEL);
-            assertThat(failure.reason()).startsWith("cannot be opened: ").contains("grapevine ledger repair");
-        });
+        assertThat(damaged.health().join())
+                .allMatch(failure -> failure.component().equals("channel " + CHANNEL))
+                .satisfiesExactly(
+                        closed -> assertThat(closed.reason()).startsWith("cannot be opened: "),
+                        damage -> assertThat(damage.remedy()).contains("grapevine ledger repair"));
         assertThat(damaged.leave(CHANNEL).join().isAccepted()).isTrue();
         assertThat(damaged.health().join()).isEmpty();
     }

@@ -151,11 +151,11 @@ class StoppedPeerTest {
             Files.delete(file(LAB, "history"));
 
             schedule.verifyDue();
-            assertThat(schedule.faults()).isEmpty();
+            assertThat(peer.health().join()).isEmpty();
 
             now.set(now.get().plus(Duration.ofDays(2)));
             schedule.verifyDue();
-            assertThat(schedule.faults()).singleElement().asString().contains("channel lab", ".sst is missing");
+            assertThat(peer.health().join()).singleElement().asString().contains("channel lab", ".sst is missing");
             assertThat(meters.scrape()).contains("ledger_verified_timestamp_seconds{channel=\"other\"}");
         }
     }
@@ -171,7 +171,7 @@ class StoppedPeerTest {
             ledger(peer, OTHER).markDamaged("Input/output error");
 
             schedule.verifyDue();
-            assertThat(schedule.faults()).singleElement().asString().contains("channel lab");
+            assertThat(peer.health().join()).singleElement().asString().contains("channel lab");
 
             Path verified = data.resolve("ledgers/lab/verified");
             String first = Files.readString(verified);
@@ -217,8 +217,7 @@ class StoppedPeerTest {
         takeOverAndFlush();
         try (GossipPeer peer = start()) {
             RocksLedger ledger = ledger(peer, LAB);
-            eventually(() -> assertThat(ledger.privateData().orElseThrow().hasListedAllMissing())
-                    .isTrue());
+            TakenOverPeer.awaitQuiet(peer);
             ledger.pruner().prune(5, Optional.empty(), Progress.NONE);
             Files.delete(file(LAB, "history"));
 

@@ -2,6 +2,7 @@ package dev.grapevine.cli.channel;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
@@ -9,10 +10,14 @@ import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.admin.CatchUp;
 import dev.grapevine.proto.admin.ChannelAgreement;
+import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.admin.TrustedRange;
+import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +28,8 @@ import picocli.CommandLine.Mixin;
         description = {
             "Show a peer's ledger height and the hashes of its last two blocks.",
             "If the peer is catching up or still validating stored blocks, also show the progress.",
-            "Members of a Grapevine peer's organisation also see which organisations agree with its validation results."
+            "Members of a Grapevine peer's organisation also see the channel's conditions, and which organisations"
+                    + " agree with its validation results."
         },
         mixinStandardHelpOptions = true)
 final class InfoCommand implements Runnable {
@@ -39,10 +45,43 @@ final class InfoCommand implements Runnable {
     @Override
     public void run() {
         node.tell(connection -> {
-            add(new PeerClient(connection).info(channel.name()));
-            new AdminClient(connection).status(channel.name(), refusal -> {}).ifPresent(this::add);
+            Optional<ChannelStatusResponse> status = new AdminClient(connection).status(channel.name(), refusal -> {});
+            try {
+                add(new PeerClient(connection).info(channel.name()));
+            } catch (CommandFailure e) {
+                throw withConditions(
+                        e, status.map(ChannelStatusResponse::getConditionsList).orElse(List.of()));
+            }
+            status.ifPresent(this::add);
         });
         node.print(json, text.toString());
+    }
+
+    /** A peer that was rolled back refuses the query without saying why. */
+    private CommandFailure withConditions(CommandFailure failure, List<ChannelCondition> conditions) {
+        return conditions.isEmpty()
+                ? failure
+                : new CommandFailure(failure.getMessage()
+                        + conditions.stream()
+                                .map(condition -> "\nchannel " + channel.name() + " " + describe(condition))
+                                .collect(Collectors.joining()));
+    }
+
+    private static String describe(ChannelCondition condition) {
+        return condition.getReason() + ". " + condition.getRemedy();
+    }
+
+    private void add(List<ChannelCondition> conditions) {
+        ArrayNode all = json.putArray("conditions");
+        for (ChannelCondition condition : conditions) {
+            line("condition", describe(condition));
+            ArrayNode refused = all.addObject()
+                    .put("name", condition.getName())
+                    .put("reason", condition.getReason())
+                    .put("remedy", condition.getRemedy())
+                    .putArray("refuses");
+            condition.getRefusedOperationsList().forEach(refused::add);
+        }
     }
 
     private void add(BlockchainInfo info) {
@@ -82,6 +121,7 @@ final class InfoCommand implements Runnable {
             line("on trust", AdminClient.describe(trusted));
         }
         if (status.hasAgreement()) {
+            add(status.getConditionsList());
             add(status.getAgreement());
         }
     }

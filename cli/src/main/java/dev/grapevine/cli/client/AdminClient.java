@@ -45,13 +45,15 @@ public record AdminClient(Connection connection) {
     }
 
     /**
-     * Has the node begin to compute a channel's state anew.
+     * Has the node begin to compute a channel's state anew. There is no deadline, because the node checks its ledger first.
      *
      * @param from number of the first block whose transactions are checked again
      */
     public void rebuild(String channel, long from) {
-        connection.call(() -> stub().rebuildLedger(signed(AdminRequest.newBuilder()
-                .setRebuildLedger(RebuildLedger.newBuilder().setChannel(channel).setFrom(from)))));
+        connection.call(() -> AdminGrpc.newBlockingStub(connection.channel())
+                .rebuildLedger(signed(AdminRequest.newBuilder()
+                        .setRebuildLedger(
+                                RebuildLedger.newBuilder().setChannel(channel).setFrom(from)))));
     }
 
     /** Runs an operation on the peer's ledgers and returns its result. There is no deadline, and the operation ends with the connection. */

@@ -21,6 +21,7 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.BackupRequest;
 import dev.grapevine.proto.admin.BackupResult;
 import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -239,7 +240,7 @@ final class BackupCommand implements Callable<Integer> {
         return output.following("starting", progress -> {
             try {
                 return step.run(progress);
-            } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+            } catch (IOException | UncheckedIOException | IllegalArgumentException | OperationRefusedException e) {
                 throw new CommandFailure(Printable.reason(e));
             }
         });

@@ -6,6 +6,9 @@ import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Operation;
+import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -19,7 +22,8 @@ import picocli.CommandLine.Option;
         description = {
             "Rebuild a channel's validation codes, state and indexes from a peer's stored blocks,"
                     + " and wait until that is done.",
-            "Only for administrators of its organisation. Meanwhile the peer replicates and serves"
+            "Only for administrators of its organisation. The peer first checks the ledger, and refuses a"
+                    + " damaged one. During the rebuild it replicates and serves"
                     + " blocks, but refuses state queries. The rebuild continues if this command is"
                     + " interrupted or the peer restarts."
         },
@@ -41,15 +45,17 @@ final class RebuildCommand implements Runnable {
                     + " validation codes, which is much faster.")
     private long from;
 
-    private volatile String progress = "beginning";
+    private volatile String progress = "checking the ledger for damage";
 
     @Override
     public void run() {
         long height;
         try (Connection connection = node.open(node.address())) {
             AdminClient admin = new AdminClient(connection);
-            admin.rebuild(channel.name(), from);
-            height = node.output().during(() -> progress, () -> awaitEnd(admin));
+            height = node.output().during(() -> progress, () -> {
+                admin.rebuild(channel.name(), from);
+                return awaitEnd(admin);
+            });
         }
         node.print(
                 Json.object().put("channel", channel.name()).put("validated_height", height),
@@ -72,7 +78,16 @@ final class RebuildCommand implements Runnable {
                             "the ledger is being rebuilt, but the caller may not query the progress: " + refusal);
                 })
                 .orElseThrow(() -> new CommandFailure(node.address() + " does not report its progress"));
-        if (!status.getValidationObstacle().isEmpty()) {
+        for (ChannelCondition condition : status.getConditionsList()) {
+            if (condition.getRefusedOperationsList().contains(Operation.REBUILD.label())) {
+                throw new CommandFailure("the rebuild cannot go on: channel " + channel.name() + " "
+                        + condition.getReason() + ". " + condition.getRemedy());
+            }
+        }
+        // The peer reports the earlier obstacle until it has dropped the state.
+        boolean isValidating = status.getConditionsList().stream()
+                .anyMatch(condition -> condition.getName().equals(Condition.VALIDATING.label()));
+        if (!status.getValidationObstacle().isEmpty() && !isValidating) {
             throw new CommandFailure(status.getValidationObstacle());
         }
         return status;

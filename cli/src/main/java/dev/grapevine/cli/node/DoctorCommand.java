@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.doctor.Doctor;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -88,11 +90,19 @@ public final class DoctorCommand implements Callable<Integer> {
         List<Finding> ofChannels =
                 isWell(findings) ? RunningPeer.of(configuration).findings() : List.of();
         ofPeer.stream()
-                .filter(finding ->
-                        ofChannels.stream().noneMatch(other -> finding.what().startsWith(other.what())))
+                .filter(finding -> ofChannels.stream().noneMatch(other -> isSame(finding, other)))
                 .forEach(findings::add);
         findings.addAll(ofChannels);
         return findings;
+    }
+
+    /** The progress in a condition's detail may have changed between the two questions. */
+    private static boolean isSame(Finding check, Finding ofChannel) {
+        return Stream.of(Condition.values())
+                .map(condition -> " " + condition.phrase() + ": ")
+                .filter(ofChannel.what()::contains)
+                .map(phrase -> ofChannel.what().substring(0, ofChannel.what().indexOf(phrase) + phrase.length()))
+                .anyMatch(check.what()::startsWith);
     }
 
     private static boolean isWell(List<Finding> findings) {

@@ -10,11 +10,12 @@ import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.discovery.DiscoveryConfig;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.doctor.Finding;
-import dev.grapevine.peer.health.PeerHealth;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelAgreement;
+import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                             if (status.hasTrusted()) {
                                 findings.add(note(channel, AdminClient.describe(status.getTrusted())));
                             }
+                            findings.addAll(conditions(channel, status.getConditionsList()));
                             findings.addAll(agreement(channel, status.getAgreement()));
                             status.getChaincodesList()
                                     .forEach(chaincode -> findings.add(chaincode(channel, chaincode)));
@@ -61,11 +63,24 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
         return findings;
     }
 
+    /** A fork is left to {@link #agreement}, since peers of earlier versions report it only there. */
+    static List<Finding> conditions(String channel, List<ChannelCondition> conditions) {
+        return conditions.stream()
+                .filter(condition -> !condition.getName().equals(Condition.FORKED.label()))
+                .map(condition -> {
+                    String what = "channel " + channel + " " + condition.getReason();
+                    return condition.getNeedsOperator()
+                            ? Finding.wrong(what, "", condition.getRemedy())
+                            : Finding.note(what, "", condition.getRemedy());
+                })
+                .toList();
+    }
+
     static List<Finding> agreement(String channel, ChannelAgreement agreement) {
         List<Finding> findings = new ArrayList<>();
         if (!agreement.getFork().isEmpty()) {
             findings.add(Finding.wrong(
-                    "channel " + channel + " has forked: " + agreement.getFork(), "", PeerHealth.FORK_REMEDY));
+                    "channel " + channel + " has forked: " + agreement.getFork(), "", Condition.FORKED.remedy()));
         }
         for (OrganisationAgreement organisation : agreement.getOrganisationsList()) {
             String what = "channel " + channel + ": " + organisation.getMspId() + " " + organisation.getDescription();
@@ -159,7 +174,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
 
     private static Finding channel(String name, ChannelStatusResponse status) {
         String height = "channel " + name + " is at height " + Long.toUnsignedString(status.getHeight());
-        if (!status.getValidationObstacle().isEmpty()) {
+        if (!status.getValidationObstacle().isEmpty() && status.getConditionsCount() == 0) {
             return Finding.note(height + " and is not validated: " + status.getValidationObstacle(), "", "");
         }
         if (status.hasCatchUp()) {

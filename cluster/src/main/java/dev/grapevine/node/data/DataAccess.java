@@ -8,6 +8,7 @@ import dev.grapevine.data.Statement;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.node.Subscriptions;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -59,7 +60,7 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
             if (having >= peers) {
                 done.complete(null);
             } else {
-                done.completeExceptionally(new IllegalStateException(
+                done.completeExceptionally(new OperationRefusedException(
                         "after ten seconds only " + having + " peers have " + entry + ", instead of " + peers));
             }
         }));

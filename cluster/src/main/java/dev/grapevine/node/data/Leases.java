@@ -3,6 +3,7 @@ package dev.grapevine.node.data;
 import dev.grapevine.data.lease.Holder;
 import dev.grapevine.data.lease.Lease;
 import dev.grapevine.data.lease.Lease.Terms;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class Leases {
                         done.complete(found.value());
                     } else {
                         done.completeExceptionally(
-                                new IllegalStateException(found.rejection().detail()));
+                                new OperationRefusedException(found.rejection().detail()));
                     }
                 }));
     }

@@ -9,6 +9,7 @@ import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.ProgramAnswer;
 import dev.grapevine.proto.extension.ProgramMessage;
@@ -129,7 +130,7 @@ public final class Messages {
                     + GoDuration.text(MAX_TIMEOUT) + ", not " + GoDuration.text(timeout));
         }
         if (questions.size() >= MAX_QUESTIONS) {
-            throw new IllegalStateException(MAX_QUESTIONS + " requests are in flight; wait for one to complete");
+            throw new OperationRefusedException(MAX_QUESTIONS + " requests are in flight; wait for one to complete");
         }
         long number = ports.scheduler().random().nextLong() | 1;
         Question question = new Question(new TreeMap<>(), new ArrayList<>(), new Alarm(ports.scheduler()), done);

@@ -1,5 +1,6 @@
 package dev.grapevine.node.server;
 
+import dev.grapevine.proto.api.OperationRefusedException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -46,7 +47,7 @@ public final class LaterResponses {
         if (cause instanceof IllegalArgumentException) {
             return Status.INVALID_ARGUMENT.withDescription(cause.getMessage());
         }
-        if (!(cause instanceof IllegalStateException)) {
+        if (!(cause instanceof OperationRefusedException)) {
             log.warn("A client's call failed", cause);
         }
         return Status.UNAVAILABLE.withDescription(cause.getMessage());

@@ -6,10 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.election.ElectionConfig;
-import dev.grapevine.node.operations.FailedCheck;
-import dev.grapevine.peer.health.ChannelFaults;
-import dev.grapevine.peer.health.HealthWatch;
-import dev.grapevine.peer.health.PeerHealth;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault;
@@ -20,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -148,15 +146,14 @@ class FarBehindTest {
     void aFollowerOfAPrunedLeaderThatCannotReachTheOrderingServiceIsNotReadyAndSaysWhy(boolean leaderHasExtensions) {
         Scenario scenario = pruned(1, leaderHasExtensions);
         SimulatedPeer follower = scenario.peer(1);
-        HealthWatch watch = new HealthWatch(follower.loop(), follower.node());
-        follower.loop().execute(watch::start);
+        Supplier<List<ActiveCondition>> failures = HealthTest.conditionsOf(follower);
 
         scenario.network().cutOffFromOrdering(List.of(follower));
         scenario.network().run(Duration.ofSeconds(90));
 
         assertThat(follower.channel().orElseThrow().lag()).isEqualTo(Lag.UNSERVED);
-        assertThat(PeerHealth.judge(ChannelFaults.NONE, watch.facts()))
-                .map(FailedCheck::reason)
+        assertThat(failures.get())
+                .map(ActiveCondition::reason)
                 .singleElement()
                 .asString()
                 .startsWith("needs blocks that no peer serves: it is at height 1");
@@ -164,6 +161,6 @@ class FarBehindTest {
         scenario.network().cutOffFromOrdering(List.of());
         scenario.allBlocksArriveWithin(Duration.ofMinutes(2));
         scenario.network().run(Duration.ofSeconds(10));
-        assertThat(PeerHealth.judge(ChannelFaults.NONE, watch.facts())).isEmpty();
+        assertThat(failures.get()).isEmpty();
     }
 }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.node.operations.FailedCheck;
-import dev.grapevine.peer.health.ChannelFaults;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
+import dev.grapevine.ledger.lifecycle.Conditions;
+import dev.grapevine.ledger.lifecycle.Operation;
+import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.peer.health.HealthWatch;
-import dev.grapevine.peer.health.PeerHealth;
 import dev.grapevine.peer.replication.PeerPorts;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Behaviour;
 import dev.grapevine.state.Ledger;
@@ -21,24 +23,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Peers report their own health while things happen to the network. */
 class HealthTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private final Map<SimulatedPeer, HealthWatch> watches = new LinkedHashMap<>();
+    private final Map<SimulatedPeer, Supplier<List<ActiveCondition>>> watches = new LinkedHashMap<>();
 
-    private void watch(SimulatedPeer peer) {
-        HealthWatch watch = new HealthWatch(peer.loop(), peer.node());
-        watches.put(peer, watch);
+    /** Starts a peer's watch, and returns a reader of the conditions that fail its health check. */
+    static Supplier<List<ActiveCondition>> conditionsOf(SimulatedPeer peer) {
+        Map<ChannelId, Conditions> channels = new TreeMap<>();
+        HealthWatch watch = new HealthWatch(
+                peer.loop(), peer.node(), channel -> Optional.of(channels.computeIfAbsent(channel, Conditions::new)));
         peer.loop().execute(watch::start);
+        return () -> {
+            watch.report();
+            return channels.values().stream()
+                    .flatMap(Conditions::active)
+                    .filter(active -> active.condition().rule(Operation.READY) == Rule.NO)
+                    .toList();
+        };
     }
 
-    private List<FailedCheck> failures(SimulatedPeer peer) {
-        return PeerHealth.judge(ChannelFaults.NONE, watches.get(peer).facts());
+    private void watch(SimulatedPeer peer) {
+        watches.put(peer, conditionsOf(peer));
+    }
+
+    private List<ActiveCondition> failures(SimulatedPeer peer) {
+        return watches.get(peer).get();
     }
 
     private void everybodyIsWellFor(int minutes, Scenario scenario) {
@@ -210,8 +227,10 @@ class HealthTest {
         assertThat(failures(miser)).isEmpty();
         assertThat(failures(poor))
                 .singleElement()
-                .satisfies(failure -> assertThat(failure.reason())
-                        .startsWith("has been stalled for 2 minutes at height 1 while other nodes are at 4"));
+                .satisfies(
+                        failure -> assertThat(failure.reason())
+                                .startsWith(
+                                        "is stalled: it has had no block for 2 minutes at height 1 while other nodes are at 4"));
 
         scenario.network().cutOffFromOrdering(List.of());
         scenario.network().run(MINUTE);

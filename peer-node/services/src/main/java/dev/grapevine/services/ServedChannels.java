@@ -2,6 +2,8 @@ package dev.grapevine.services;
 
 import dev.grapevine.chaincode.proposal.JoinedChannels;
 import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.lifecycle.ChannelLifecycle;
+import dev.grapevine.ledger.lifecycle.ChannelLifecycles;
 import dev.grapevine.proto.ChannelId;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -11,42 +13,35 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** The channels that this node has open, and why it has not opened others that it is in. Safe from any thread. */
+/** The channels that this node has open. All methods are thread-safe. */
 public final class ServedChannels implements JoinedChannels {
     private final Path storage;
     private final Map<ChannelId, ServedChannel> open = new ConcurrentSkipListMap<>();
-    private final Map<ChannelId, String> unopened = new ConcurrentSkipListMap<>();
+    private final ChannelLifecycles lifecycles;
 
     /** @param storage this node's folder, of which clients learn nothing */
-    public ServedChannels(Path storage) {
+    public ServedChannels(Path storage, ChannelLifecycles lifecycles) {
         this.storage = storage;
+        this.lifecycles = lifecycles;
     }
 
+    /** Begins to serve a channel. Clients are never told in between that there is no such channel. */
     public void add(ServedChannel channel) {
+        lifecycles.of(channel.id()).open(channel.ledger().conditions());
         open.put(channel.id(), channel);
-        unopened.remove(channel.id());
     }
 
-    /** Notes that a channel cannot be opened; false if the same reason was noted before. */
-    public boolean fail(ChannelId channel, String why) {
-        return !why.equals(unopened.put(channel, why));
-    }
-
-    /** Turns a channel into one that cannot be opened. Clients are never told in between that there is no such channel. */
-    public void suspend(ChannelId channel, String why) {
-        unopened.put(channel, why);
-        open.remove(channel);
-    }
-
-    /** Forgets a channel, and returns it if it was open. */
+    /** Stops serving a channel that has entered another phase, and returns it if it was open. */
     public Optional<ServedChannel> remove(ChannelId channel) {
-        unopened.remove(channel);
         return Optional.ofNullable(open.remove(channel));
+    }
+
+    /** The phases and conditions of all channels, also of those that are not open. */
+    public ChannelLifecycles lifecycles() {
+        return lifecycles;
     }
 
     public List<ChannelId> names() {
@@ -61,11 +56,6 @@ public final class ServedChannels implements JoinedChannels {
     /** Whether a channel has yet to reach the height that it had before a rollback. */
     public boolean isAnyRolledBack() {
         return open.values().stream().anyMatch(channel -> channel.ledger().preResetHeight() > 0);
-    }
-
-    /** The channels that could not be opened, with the reasons. */
-    public Map<ChannelId, String> unopened() {
-        return new TreeMap<>(unopened);
     }
 
     @Override
@@ -98,11 +88,12 @@ public final class ServedChannels implements JoinedChannels {
             return Optional.empty();
         }
         ChannelId channel = new ChannelId(name);
-        @Nullable String why = unopened.get(channel);
         Optional<ServedChannel> found = find(channel);
-        if (found.isEmpty() && why != null) {
+        Optional<String> why =
+                found.isPresent() ? Optional.empty() : lifecycles.find(channel).flatMap(ChannelLifecycle::whyNotServed);
+        if (why.isPresent()) {
             throw unavailable.apply("this peer is in channel '" + name + "' and cannot open it: "
-                    + why.replace(storage + File.separator, ""));
+                    + why.get().replace(storage + File.separator, ""));
         }
         return found;
     }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.ledger.lifecycle.ChannelLifecycles;
+import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.node.server.BoundedRequests;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.services.discovery.DiscoveryService;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -34,7 +37,7 @@ class BoundedRequestsTest {
         ScriptedPeer peer = new ScriptedPeer();
 
         loopback = new Loopback(new DiscoveryService(
-                new ServedChannels(Path.of("nowhere")),
+                new ServedChannels(Path.of("nowhere"), new ChannelLifecycles(Meters.NONE, channel -> Phase.ABSENT)),
                 peer,
                 peer,
                 AccessControl.LocalRole.ADMIN,

@@ -69,7 +69,7 @@ public final class RecordedLedger implements AutoCloseable {
         }
         stored = directory.open(RecordedChain.CHANNEL, loop, validation);
         trust.apply(RecordedChain.CHANNEL, CONFIG, 0);
-        channels = new ServedChannels(folder);
+        channels = new ServedChannels(folder, directory.lifecycles());
         channels.add(new ServedChannel(stored, executor, trust, peer));
     }
 

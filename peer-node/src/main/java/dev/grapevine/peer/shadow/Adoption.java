@@ -8,6 +8,8 @@ import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
+import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.shadow.ShadowLedger;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -29,8 +31,8 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,12 +50,12 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
     private static final String KEY = LedgerKeys.SHADOW_DIR.name();
 
     private Path target() {
-        return storage.resolve("ledgers");
+        return LedgerFile.rootIn(storage);
     }
 
     /** Refuses a directory whose adopted ledgers are out of reach, so that a takeover does not begin anew unnoticed. */
     public static void requireReachable(Path storage) throws IOException {
-        Path ledgers = storage.resolve("ledgers");
+        Path ledgers = LedgerFile.rootIn(storage);
         if (Files.isSymbolicLink(ledgers) && Files.notExists(ledgers)) {
             throw new IOException(ledgers + " is a link to " + Files.readSymbolicLink(ledgers)
                     + ", which does not exist; mount the volume that has the ledgers");
@@ -65,9 +67,11 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
         if (!isDue()) {
             if (!shadow.isAdopted() && shadow.state().isPresent()) {
                 LOG.warn("Ignoring the shadow, because this peer has ledgers already: directory={}", shadow.path());
+            } else if (shadow.isAdopted() && marks().areAlone()) {
+                LOG.warn("Ignoring the shadow, whose ledgers were adopted earlier: directory={}", shadow.path());
             }
             // A crash may have come between the link and the mark.
-            if (Files.isDirectory(shadow.ledgers()) && Files.isSameFile(shadow.ledgers(), target())) {
+            if (isLinked()) {
                 markComplete();
             }
             return;
@@ -83,14 +87,21 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
         }
     }
 
-    /** Whether the peer has no ledger yet. */
+    private ChannelMarks marks() {
+        return new ChannelMarks(target());
+    }
+
+    /**
+     * Whether the peer has no ledger yet. The marks of offline commands are no ledgers. A peer whose channels were all unjoined after an
+     * adoption does not adopt again.
+     */
     public boolean isDue() throws IOException {
-        if (Files.notExists(target(), LinkOption.NOFOLLOW_LINKS)) {
-            return true;
-        }
-        try (Stream<Path> files = Files.list(target())) {
-            return files.findAny().isEmpty();
-        }
+        return Files.notExists(target(), LinkOption.NOFOLLOW_LINKS)
+                || (Files.notExists(shadow.completionMark()) && !isLinked() && marks().areAlone());
+    }
+
+    private boolean isLinked() throws IOException {
+        return Files.isDirectory(shadow.ledgers()) && Files.isSameFile(shadow.ledgers(), target());
     }
 
     /** Checks what can be known while the shadow and the Go peer run. */
@@ -134,8 +145,9 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
     }
 
     private void adoptOrUnmark() throws IOException {
+        Map<Mark, List<ChannelId>> decided = marks().all();
         try {
-            List<String> adopted = checkLedgers();
+            List<String> adopted = checkLedgers(decided);
             // No shadow starts after this mark, because it could not tell whether a link to its ledgers exists.
             new DurableFile(shadow.adoptionMark()).replace((storage + "\n").getBytes(StandardCharsets.UTF_8));
             boolean isMoved = moveOrLink();
@@ -147,23 +159,28 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
                     adopted);
         } catch (IOException | RuntimeException e) {
             if (isDue()) {
+                marks().setAll(decided);
                 Files.deleteIfExists(shadow.adoptionMark());
             }
             throw e;
         }
     }
 
-    private List<String> checkLedgers() throws IOException {
+    /** Also passes on what offline commands have decided about the channels before the first start. */
+    private List<String> checkLedgers(Map<Mark, List<ChannelId>> decided) throws IOException {
         GoPeerChains goPeer = new GoPeerChains(storage);
         List<String> heights = new ArrayList<>();
         try (LedgerDirectory ledgers = shadow.openLedgers()) {
+            for (ChannelId unjoined : decided.getOrDefault(Mark.UNJOINED, List.of())) {
+                ledgers.remove(unjoined);
+            }
             for (ChannelId channel : ledgers.joined()) {
                 if (!goPeer.hasJoined(channel)) {
                     throw new IOException("the Go peer in " + storage + " has no channel " + channel
                             + "; if it has left that channel, delete "
                             + shadow.ledgers().resolve(channel.name()));
                 }
-                try (BlockStore store = BlockStore.open(channel, ledgers.database(channel));
+                try (BlockStore store = ledgers.openStore(channel);
                         GoPeerBlocks blocks = goPeer.blocks(channel)) {
                     if (store.base().height() > 0 && goPeer.hasGenesis(channel)) {
                         throw new IOException("the shadow began channel " + channel
@@ -174,11 +191,14 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
                     heights.add(channel + ":" + store.height());
                 }
             }
+            // An interrupted adoption has passed the marks on already, and may have deleted the peer's own.
+            if (!shadow.isAdopted()) {
+                ledgers.marks().deleteAll();
+            }
+            ledgers.marks().setAll(decided);
             for (ChannelId channel : ledgers.joined()) {
-                if (goPeer.isPaused(channel)) {
-                    ledgers.marks().set(channel, ChannelMarks.Mark.PAUSED);
-                } else {
-                    ledgers.marks().clear(channel, ChannelMarks.Mark.PAUSED);
+                if (goPeer.isPaused(channel) && !ledgers.marks().has(channel, Mark.RESUMED)) {
+                    ledgers.pause(channel);
                 }
             }
         }
@@ -223,6 +243,7 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
 
     /** Both ways are atomic. A directory cannot be renamed across mounts, even within one file system. */
     private boolean moveOrLink() throws IOException {
+        marks().deleteAll();
         Files.deleteIfExists(target());
         boolean isMoved = true;
         try {

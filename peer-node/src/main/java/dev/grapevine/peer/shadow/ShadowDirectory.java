@@ -2,6 +2,7 @@ package dev.grapevine.peer.shadow;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.shadow.Differences;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
@@ -31,7 +32,7 @@ public record ShadowDirectory(Path path) {
     private static final Set<String> HARMLESS = Set.of("lost+found", "lock", "format", "format.new", "shadow.new");
 
     Path ledgers() {
-        return path.resolve("ledgers");
+        return LedgerFile.rootIn(path);
     }
 
     LedgerDirectory openLedgers() throws IOException {

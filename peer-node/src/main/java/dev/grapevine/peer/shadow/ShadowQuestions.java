@@ -102,7 +102,7 @@ public final class ShadowQuestions {
             if (channel.isEmpty()) {
                 return answer(question, Optional.empty());
             }
-            try (BlockStore store = BlockStore.open(channel.get(), ledgers.database(channel.get()))) {
+            try (BlockStore store = ledgers.openStore(channel.get())) {
                 return answer(question, Optional.of(new Chain(store)));
             }
         }

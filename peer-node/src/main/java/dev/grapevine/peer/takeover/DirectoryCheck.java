@@ -1,5 +1,6 @@
 package dev.grapevine.peer.takeover;
 
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.takeover.GoPeerSurvey;
 import dev.grapevine.node.doctor.Finding;
 import java.io.IOException;
@@ -39,7 +40,7 @@ record DirectoryCheck(Path directory, Path snapshots, long savedBytes) {
                 .forEach(path -> findings.add(Finding.wrong(path + " is not writable", KEY, PERMISSIONS)));
         Contents goPeer = Contents.of(directory.resolve("ledgersData"), directory.resolve("transientstore"));
         if (goPeer.unreadable.isEmpty()) {
-            findings.add(space(goPeer.bytes - savedBytes - Contents.of(directory.resolve("ledgers")).bytes));
+            findings.add(space(goPeer.bytes - savedBytes - Contents.of(LedgerFile.rootIn(directory)).bytes));
             if (GoPeerSurvey.hasFormatOfV1(directory)) {
                 findings.add(Finding.wrong(
                         "the ledgers have the data format of Fabric v1",

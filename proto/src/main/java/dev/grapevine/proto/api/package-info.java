@@ -1,4 +1,4 @@
-/** These annotations mark the types and members that applications may use. */
+/** The annotations that mark what applications may use, and the exception with which every module refuses a request. */
 @NullMarked
 package dev.grapevine.proto.api;
 

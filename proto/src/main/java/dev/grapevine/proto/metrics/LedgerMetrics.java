@@ -34,6 +34,10 @@ public final class LedgerMetrics {
             .describedAs("1 if this peer has [stopped validating the"
                     + " channel](compatibility.md#channels-that-are-not-validated), else 0.");
 
+    public static final Metric<Gauge> LEDGER_CONDITION = SECTION.gauge("ledger.condition")
+            .labels("channel", "condition")
+            .describedAs("1 while a [condition](ledger-care.md#conditions) holds in the channel, else 0.");
+
     public static final Metric<Gauge> LEDGER_DAMAGED = SECTION.gauge("ledger.damaged")
             .labels("channel")
             .describedAs("1 if [damage was found](repair.md#finding-damage) in the channel's ledger and is not"

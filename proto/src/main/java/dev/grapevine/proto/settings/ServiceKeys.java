@@ -62,6 +62,10 @@ public final class ServiceKeys {
         SECTION.ignored("peer.handlers.*", "Plugins are not supported.");
     }
 
+    public static final Key<List<String>> READINESS_IGNORE_CHANNELS = SECTION.list("peer.readiness.ignoreChannels")
+            .added("Channels that this peer only replicates. Their [conditions](ledger-care.md#conditions) do not fail"
+                    + " `/readyz`, except for a rollback.");
+
     public static final Key<Duration> SHUTDOWN_DELAY = SECTION.duration("peer.shutdown.delay", "3s")
             .added(
                     "How long a [stopping peer](operations.md#stopping-and-restarting) keeps accepting calls while `/readyz` fails."

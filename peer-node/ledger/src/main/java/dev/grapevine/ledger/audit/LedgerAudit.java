@@ -4,6 +4,7 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainAudit;
 import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.pvtstore.PrivateAudit;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.Footprint;
@@ -44,7 +45,9 @@ public record LedgerAudit(ChannelId channel, Chain chain, RocksStateStore state)
         if (!damage.isEmpty()) {
             store.markDamaged(damage.get(0));
         }
-        return damage.isEmpty() ? store.damage().finding().stream().toList() : damage;
+        return damage.isEmpty()
+                ? store.conditions().detail(Condition.DAMAGED).stream().toList()
+                : damage;
     }
 
     /** Memory holds everything that is in the WAL. Writing it into tables makes the WAL needless, which also mends a damaged one. */

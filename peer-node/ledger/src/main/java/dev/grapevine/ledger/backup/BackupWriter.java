@@ -3,6 +3,7 @@ package dev.grapevine.ledger.backup;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.backup.ContentStore.Content;
 import dev.grapevine.ledger.backup.Manifest.Part;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Printable;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +59,7 @@ final class BackupWriter implements Closeable {
     private final Set<String> copiedPaths = new HashSet<>();
     private long copiedBytes;
     private boolean committed;
+    private @Nullable ActiveCondition doubt;
 
     /**
      * A file to back up.
@@ -241,7 +244,9 @@ final class BackupWriter implements Closeable {
         backups.add(backup);
         committed = true;
         try {
-            Optional<String> warning = removeOutdated(backup, keep);
+            Optional<String> warning = doubt == null
+                    ? removeOutdated(backup, keep)
+                    : Optional.of("no older backup was deleted, because " + doubt);
             backups.collectGarbage();
             return new CompletedBackup(backup, copiedBytes, warning);
         } catch (IOException e) {
@@ -250,6 +255,11 @@ final class BackupWriter implements Closeable {
                     copiedBytes,
                     Optional.of("the files of old backups were not deleted: " + Printable.reason(e)));
         }
+    }
+
+    /** Keeps this backup from displacing older ones, which may be better. */
+    void keepOlder(ActiveCondition cause) {
+        doubt = cause;
     }
 
     /** The last backup of a channel stays, because the peer may have lost that channel. Returns a warning in that case. */

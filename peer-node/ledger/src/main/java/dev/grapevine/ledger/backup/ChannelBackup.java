@@ -3,11 +3,17 @@ package dev.grapevine.ledger.backup;
 import dev.grapevine.ledger.backup.BackupWriter.Source;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
+import dev.grapevine.ledger.lifecycle.Operation;
+import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.DamageMark;
 import dev.grapevine.ledger.rocks.DatabaseCopy;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.HeightMark;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.OpeningCheck;
+import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
@@ -27,7 +33,7 @@ import java.util.regex.Pattern;
  * @param data the peer's directory
  */
 record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
-    static final String LEDGERS = "ledgers";
+    static final String LEDGERS = LedgerFile.ROOT;
 
     /** No channel has this name, and a start deletes every directory of the ledgers that begins with an underscore. */
     private static final String LINKS = "_+backup";
@@ -57,23 +63,27 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
 
     /** Adds a ledger that is committing blocks. The commits pause only while its files are linked, and it may be closed or reopened after that. */
     void addOpen(RocksLedger ledger) throws IOException {
-        requireIntact(ledger.damage());
+        Conditions conditions = ledger.conditions();
+        require(conditions);
         // The notes come first: a note that is older than the database only makes the peer repeat a step.
         addNotes();
         Path links = data.resolve(LEDGERS).resolve(LINKS);
         PrivateFiles.deleteTree(links);
         try {
-            requireWritable(ledger);
             PrivateFiles.createFolder(links);
             HeightMark.Durable noted = new HeightMark(data.resolve(chain(channel))).read();
             long durable = ledger.chain().height();
-            long validated = ledger.state().copyTo(links.resolve("chain")).height();
-            requireWritable(ledger);
-            Optional<String> damage = addDatabase(links.resolve("chain"), noted, Math.max(durable, validated));
-            damage.ifPresent(ledger::markDamaged);
-            requireIntact(damage.or(ledger::damage));
+            long validated =
+                    ledger.state().copyTo(LedgerFile.DATABASE.in(links)).height();
+            require(conditions);
+            addDatabase(LedgerFile.DATABASE.in(links), noted, Math.max(durable, validated))
+                    .ifPresent(ledger::markDamaged);
+            // A write that has failed since the copy was made does not affect the copy.
+            if (conditions.has(Condition.DAMAGED) || !conditions.has(Condition.UNWRITABLE)) {
+                require(conditions);
+            }
         } catch (LedgerException e) {
-            requireIntact(e.damage());
+            require(conditions, e.damage());
             throw e;
         } catch (UncheckedIOException e) {
             throw new IOException(
@@ -85,33 +95,32 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
         }
     }
 
-    /** A backup of a damaged ledger would displace a good one. */
-    private void requireIntact(Optional<String> damage) throws IOException {
-        if (damage.isPresent()) {
-            throw new IOException("the ledger of channel " + channel + " is damaged: " + damage.get()
-                    + ". No backup was made, and the earlier ones stay; run 'grapevine ledger repair'");
-        }
+    private void require(Conditions conditions) {
+        conditions.require(Operation.BACKUP);
+        conditions.strictest(Operation.BACKUP).ifPresent(writer::keepOlder);
     }
 
-    /** After a failed write, the files may lack blocks that the state in memory has. */
-    private void requireWritable(RocksLedger ledger) throws IOException {
-        String failure = ledger.writeFailure().orElse("");
-        if (!failure.isEmpty()) {
-            throw new IOException(failure + ". Try again when writes have resumed, or stop the peer and use --stopped");
-        }
+    private void require(Conditions conditions, Optional<String> damage) {
+        damage.filter(found -> !conditions.has(Condition.DAMAGED))
+                .ifPresent(found -> conditions.raise(Condition.DAMAGED, found));
+        require(conditions);
     }
 
     /** Adds a ledger that nobody opens meanwhile. Its files are only read. */
-    void addClosed() throws IOException {
+    void addClosed(Conditions conditions) throws IOException {
         addNotes();
         Path chain = data.resolve(chain(channel));
         HeightMark.Durable noted = new HeightMark(chain).read();
-        requireIntact(new DamageMark(chain).finding());
-        if (DatabaseFiles.manifest(chain).filter(Files::exists).isEmpty()) {
-            requireIntact(Optional.of("it lacks RocksDB's CURRENT or MANIFEST"));
+        DamageMark.report(chain, conditions);
+        if (!new ChannelMarks(data.resolve(LEDGERS)).has(channel, ChannelMarks.Mark.UNJOINED)) {
+            PrivateDataTakeover.reportPending(data, channel, conditions);
         }
-        requireIntact(OpeningCheck.damage(chain, noted));
-        requireIntact(addDatabase(chain, noted, noted.height()));
+        require(conditions);
+        if (DatabaseFiles.manifest(chain).filter(Files::exists).isEmpty()) {
+            require(conditions, Optional.of("it lacks RocksDB's CURRENT or MANIFEST"));
+        }
+        require(conditions, OpeningCheck.damage(chain, noted));
+        require(conditions, addDatabase(chain, noted, noted.height()));
     }
 
     /** Returns the damage of the copy; empty if it is intact. */
@@ -142,8 +151,8 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
                 addIfPresent(writer, data, LEDGERS + "/" + marks.getFileName() + "/" + channel);
             }
         }
-        for (Path request : BackupDirectory.children(data.resolve(own).resolve("snapshots"))) {
-            if (Files.notExists(request.resolve("chain"))) {
+        for (Path request : BackupDirectory.children(LedgerFile.SNAPSHOT_REQUESTS.in(data, channel))) {
+            if (Files.notExists(LedgerFile.DATABASE.in(request))) {
                 writer.addDirectory(own + "/snapshots/" + request.getFileName());
             }
         }

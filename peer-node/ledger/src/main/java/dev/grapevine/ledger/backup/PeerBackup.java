@@ -3,12 +3,15 @@ package dev.grapevine.ledger.backup;
 import dev.grapevine.ledger.backup.BackupWriter.Source;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
-import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.lifecycle.ChannelLifecycle;
+import dev.grapevine.ledger.lifecycle.Operation;
+import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,21 +60,26 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
             throws IOException {
         return write(only, progress, backup -> {
             ChannelId channel = backup.channel();
+            ChannelLifecycle lifecycle = ledgers.lifecycles().of(channel);
             Optional<RocksLedger> ledger = open.apply(channel);
             if (ledger.isPresent()) {
                 backup.addOpen(ledger.get());
-            } else if (ledgers.marks().has(channel, Mark.PAUSED)) {
-                backup.addClosed();
+            } else if (lifecycle.phase() == Phase.PAUSED) {
+                backup.addClosed(lifecycle.forOpening());
             } else {
-                throw new IOException("channel " + channel
-                        + " is not open: it is being joined or left, or /readyz shows why it cannot be opened");
+                lifecycle.conditions().require(Operation.BACKUP);
+                throw new OperationRefusedException("channel " + channel + " is not open: it is being joined or left");
             }
         });
     }
 
     /** Backs up a peer that is not running. */
     public CompletedBackup ofStopped(Optional<ChannelId> only, Progress progress) throws IOException {
-        return write(only, progress, ChannelBackup::addClosed);
+        return write(
+                only,
+                progress,
+                backup -> backup.addClosed(
+                        ledgers.lifecycles().of(backup.channel()).forOpening()));
     }
 
     private CompletedBackup write(Optional<ChannelId> only, Progress progress, ChannelStep step) throws IOException {

@@ -6,6 +6,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.Keys;
@@ -38,10 +40,27 @@ public final class BlockStore extends ChannelDatabase {
     private final PreResetHeight preReset;
     private volatile long preResetHeight;
 
-    private BlockStore(ChannelId channel, Path folder) throws IOException {
-        super(channel, folder);
+    private BlockStore(ChannelId channel, Path folder, Conditions conditions) throws IOException {
+        super(channel, folder, conditions);
         this.preReset = ChannelFolders.preResetHeight(folder);
         this.preResetHeight = preReset.read();
+        conditions.derive(Condition.ROLLED_BACK, this::rollback);
+        conditions.derive(Condition.LACKS_FIRST_BLOCKS, this::missingBeginning);
+    }
+
+    private Optional<String> rollback() {
+        long former = preResetHeight;
+        return former == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "this peer endorses nothing until the channel has its former height " + former + " again");
+    }
+
+    private Optional<String> missingBeginning() {
+        long first = base.height();
+        return first == 0
+                ? Optional.empty()
+                : Optional.of("it was created from a snapshot or pruned, and begins at block " + first);
     }
 
     /**
@@ -50,8 +69,13 @@ public final class BlockStore extends ChannelDatabase {
      * @throws LedgerException if the database does not open, or has lost blocks
      */
     public static BlockStore open(ChannelId channel, Path folder) {
+        return open(channel, folder, new Conditions(channel));
+    }
+
+    /** As {@link #open(ChannelId, Path)}, and reports to the conditions of a peer's channel. */
+    public static BlockStore open(ChannelId channel, Path folder, Conditions conditions) {
         try {
-            BlockStore store = new BlockStore(channel, folder);
+            BlockStore store = new BlockStore(channel, folder, conditions);
             store.openTables();
             return store;
         } catch (IOException e) {

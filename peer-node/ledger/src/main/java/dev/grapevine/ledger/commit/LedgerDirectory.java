@@ -1,7 +1,5 @@
 package dev.grapevine.ledger.commit;
 
-import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_DAMAGED;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
@@ -10,8 +8,14 @@ import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotFolders;
+import dev.grapevine.ledger.lifecycle.ChannelLifecycle;
+import dev.grapevine.ledger.lifecycle.ChannelLifecycles;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
+import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.Snapshot;
@@ -19,6 +23,7 @@ import dev.grapevine.ledger.snapshot.SnapshotLoader;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,12 +48,14 @@ public final class LedgerDirectory implements AutoCloseable {
     private static final int MAX_WAITING_READS = 256;
 
     private final ChannelFolders folders;
+    private final ChannelLifecycles lifecycles;
     private final Meters meters;
     private final ThreadPoolExecutor readers;
     private final SnapshotExport snapshots;
 
     private LedgerDirectory(ChannelFolders folders, SnapshotFolders snapshots, Meters meters) {
         this.folders = folders;
+        this.lifecycles = new ChannelLifecycles(meters, folders::phase);
         this.snapshots = new SnapshotExport(snapshots);
         this.meters = meters;
         this.readers = new ThreadPoolExecutor(
@@ -73,6 +80,11 @@ public final class LedgerDirectory implements AutoCloseable {
     /** The same with the snapshots in a folder of the root; no channel is called as that is. */
     public static LedgerDirectory open(Path root, Meters meters) throws IOException {
         return open(root, root.resolve("+snapshots"), meters);
+    }
+
+    /** The phases and conditions of the channels. */
+    public ChannelLifecycles lifecycles() {
+        return lifecycles;
     }
 
     /** The channels this node has joined and not left, by name. */
@@ -136,7 +148,7 @@ public final class LedgerDirectory implements AutoCloseable {
 
     private void create(ChannelId channel, Beginning beginning) throws IOException {
         if (contains(channel)) {
-            throw new IllegalStateException("a ledger of channel " + channel + " already exists");
+            throw new OperationRefusedException("a ledger of channel " + channel + " already exists");
         }
         Path unfinished = folders.begin(channel);
         boolean complete = false;
@@ -173,7 +185,16 @@ public final class LedgerDirectory implements AutoCloseable {
      * @throws LedgerException if it is damaged or in use
      */
     public ChainImport importInto(ChannelId channel) {
-        return new ChainImport(BlockStore.open(channel, folders.of(channel)));
+        return new ChainImport(openStore(channel));
+    }
+
+    /**
+     * Opens only the blocks of a ledger that is not open. The store has the conditions that follow from its files.
+     *
+     * @throws LedgerException if it is damaged or in use
+     */
+    public BlockStore openStore(ChannelId channel) {
+        return BlockStore.open(channel, folders.of(channel));
     }
 
     /**
@@ -185,18 +206,21 @@ public final class LedgerDirectory implements AutoCloseable {
      */
     public RocksLedger open(ChannelId channel, Scheduler loop, ValidationSettings validation) {
         if (!contains(channel)) {
-            throw new IllegalStateException("there is no ledger of channel " + channel + "; join the channel first");
+            throw new OperationRefusedException(
+                    "there is no ledger of channel " + channel + "; join the channel first");
         }
+        ChannelLifecycle lifecycle = lifecycles.of(channel);
+        Conditions conditions = lifecycle.forOpening();
         try {
-            BlockStore store = BlockStore.open(channel, folders.of(channel));
+            BlockStore store = BlockStore.open(channel, folders.of(channel), conditions);
             RocksLedger ledger =
                     RocksLedger.open(channel, store, validation, snapshots, store::sync, loop, readers, meters);
             LOG.info("Opened ledger: channel={} height={}", channel, ledger.height());
             return ledger;
         } catch (LedgerException e) {
-            if (e.damage().isPresent()) {
-                LEDGER_DAMAGED.in(meters, channel.name()).set(1);
-            }
+            lifecycle
+                    .conditions()
+                    .set(Condition.DAMAGED, conditions.detail(Condition.DAMAGED).or(e::damage));
             throw e;
         }
     }
@@ -210,15 +234,33 @@ public final class LedgerDirectory implements AutoCloseable {
         return folders.marks();
     }
 
+    /** Keeps a channel closed until it is resumed. */
+    public void pause(ChannelId channel) throws IOException {
+        lifecycles.of(channel).enter(Phase.PAUSED);
+        marks().set(channel, ChannelMarks.Mark.PAUSED);
+    }
+
     /** Notes that the channel is neither left nor paused. */
     public void resume(ChannelId channel) throws IOException {
+        lifecycles.of(channel).enter(Phase.UNOPENED);
         folders.markJoined(channel);
         marks().clear(channel, ChannelMarks.Mark.PAUSED);
     }
 
     /** Deletes a ledger that is not open, if there is one. A crash leaves either the whole ledger or nothing. */
     public void remove(ChannelId channel) throws IOException {
-        folders.remove(channel);
+        ChannelLifecycle lifecycle = lifecycles.of(channel);
+        lifecycle.enter(Phase.REMOVING);
+        try {
+            folders.remove(channel);
+        } finally {
+            lifecycle.end(Phase.REMOVING);
+        }
+    }
+
+    /** A channel's directory, whose entries {@link LedgerFile} lists. */
+    public Path directory(ChannelId channel) {
+        return folders.directory(channel);
     }
 
     /** The directory of a channel's database. */
@@ -226,16 +268,9 @@ public final class LedgerDirectory implements AutoCloseable {
         return folders.of(channel);
     }
 
-    /** Whether a ledger that is not open lacks the first blocks of its chain. */
-    public boolean beganWithSnapshot(ChannelId channel) {
-        try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
-            return store.base().height() > 0;
-        }
-    }
-
     /** The height of a ledger that is not open. */
     public long height(ChannelId channel) {
-        try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
+        try (BlockStore store = openStore(channel)) {
             return store.height();
         }
     }
@@ -255,7 +290,7 @@ public final class LedgerDirectory implements AutoCloseable {
      * crash leaves either all these blocks or none.
      */
     public void truncate(ChannelId channel, long height, ValidationSettings validation) {
-        try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
+        try (BlockStore store = openStore(channel)) {
             ChannelStores.open(channel, store, validation, Meters.NONE, Instant::now)
                     .state()
                     .clear(0);
@@ -287,7 +322,7 @@ public final class LedgerDirectory implements AutoCloseable {
     public void rejoin(ChannelId channel, LastBlock known) throws IOException {
         Optional<ByteString> kept;
         String extent;
-        try (BlockStore store = BlockStore.open(channel, folders.of(channel))) {
+        try (BlockStore store = openStore(channel)) {
             boolean isIndexed = store.numberOf(known.hash()).equals(Optional.of(known.number()));
             kept = isIndexed ? Optional.of(known.hash()) : store.headerHash(known.number());
             long first = store.base().height();
@@ -298,9 +333,8 @@ public final class LedgerDirectory implements AutoCloseable {
             String difference = kept.map(hash -> "belongs to another channel of that name: its block " + number
                             + " has the hash " + Hex.of(hash) + ", but the given block has " + Hex.of(known.hash()))
                     .orElse(extent + ", and so cannot be compared with the block " + number + " that was given");
-            throw new IllegalArgumentException(
-                    "this peer has left channel " + channel + " and kept its ledger, which " + difference
-                            + "; to start over, move " + folders.of(channel).getParent() + " away");
+            throw new IllegalArgumentException("this peer has left channel " + channel + " and kept its ledger, which "
+                    + difference + "; to start over, stop the peer and run 'peer node unjoin'");
         }
         folders.markJoined(channel);
     }

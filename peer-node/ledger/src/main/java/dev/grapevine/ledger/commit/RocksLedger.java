@@ -1,13 +1,12 @@
 package dev.grapevine.ledger.commit;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT;
-import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_DAMAGED;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VALIDATED_HEIGHT;
-import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VALIDATION_STOPPED;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.audit.LedgerAudit;
+import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.Tip;
@@ -18,6 +17,9 @@ import dev.grapevine.ledger.explain.InvalidTransactionLog;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.index.ChannelIndexes;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
+import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
@@ -27,8 +29,11 @@ import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +64,6 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final InvalidTransactionLog invalid;
     private final Meters.Gauge heightGauge;
     private final Meters.Gauge validatedHeight;
-    private final Meters.Gauge validationStopped;
     private final List<Consumer<ValidatedBlock>> validationListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -84,15 +88,16 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.trusted = chain.trusted();
         this.heightGauge = LEDGER_BLOCKCHAIN_HEIGHT.in(meters, channel.name());
         this.validatedHeight = LEDGER_VALIDATED_HEIGHT.in(meters, channel.name());
-        this.validationStopped = LEDGER_VALIDATION_STOPPED.in(meters, channel.name());
         this.invalid = new InvalidTransactionLog(channel, chain, readers, System::nanoTime);
         this.validation = new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
+        // The chain's height is read first, since a block may be committed between the two reads.
+        conditions()
+                .derive(Condition.VALIDATING, () -> validation.progress(Math.max(chain.height(), preResetHeight())));
         this.privateData = validation.privateData(chain::height, loop, readers);
         this.snapshots = validation.snapshots(export, store.requestedSnapshots());
-        this.pruner = validation.pruner(chain, this::currentState, privateData, this::changed);
+        this.pruner = validation.pruner(chain, this::changed);
         this.committer = new Committer(channel.name(), store, chain, validation, sync, meters, this::report);
-        Meters.Gauge damaged = LEDGER_DAMAGED.in(meters, channel.name());
-        store.damage().watch(() -> damaged.set(store.damage().finding().isPresent() ? 1 : 0));
+        conditions().derive(Condition.UNWRITABLE, () -> committer.failure().map(Printable::reason));
         heightGauge.set((double) tip.height());
         validatedHeight.set((double) validatedHeight());
     }
@@ -189,7 +194,6 @@ public final class RocksLedger implements Ledger, AutoCloseable {
                 validationListeners.forEach(listener -> listener.accept(block));
             }
             validatedHeight.set((double) validatedHeight());
-            validationStopped.set(obstacle().isPresent() ? 1 : 0);
             changeListeners.forEach(Runnable::run);
         });
     }
@@ -213,19 +217,14 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         return () -> changeListeners.remove(listener);
     }
 
-    /** Why the ledger takes neither blocks nor private data at present; empty while writes succeed. Does not block. */
-    public Optional<String> writeFailure() {
-        return committer.failure().map(Printable::reason);
+    /** What is wrong or unfinished in this ledger, and which operations it therefore refuses. */
+    public Conditions conditions() {
+        return store.conditions();
     }
 
     @Override
     public Optional<String> activity() {
         return Optional.of(committer.activity());
-    }
-
-    /** The first damage that a read, a write or an audit has met; empty if none is known. Does not block. */
-    public Optional<String> damage() {
-        return store.damage().finding();
     }
 
     /** Records damage that was found in a copy of the ledger's files. */
@@ -274,7 +273,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         if (closed.get()) {
             return Optional.of("the ledger of channel " + channel + " is closed");
         }
-        return state().obstacle();
+        return conditions().detail(Condition.VALIDATION_STOPPED);
     }
 
     /**
@@ -283,18 +282,16 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      * @throws NoStateException if validation has stopped or is behind, or the ledger is closed
      */
     public ChannelState currentState() {
-        Optional<String> obstacle = obstacle();
-        if (obstacle.isPresent()) {
-            throw new NoStateException("channel " + channel + " has no world state: " + obstacle.get());
-        }
-        // In this order, since a block may be committed between the two reads.
-        long stored = Math.max(chain.height(), preResetHeight());
-        long validated = validatedHeight();
-        if (validated < stored) {
-            throw new NoStateException("the state of channel " + channel + " is being rebuilt: " + validated + " of "
-                    + stored + " blocks are validated");
-        }
+        requireOpen();
+        conditions().require(Operation.ENDORSE);
         return state();
+    }
+
+    /** Throws a {@link NoStateException} if the ledger has been closed. */
+    public void requireOpen() {
+        if (closed.get()) {
+            throw new NoStateException(obstacle().orElseThrow());
+        }
     }
 
     /**
@@ -339,13 +336,21 @@ public final class RocksLedger implements Ledger, AutoCloseable {
 
     /**
      * Has codes, state and indexes computed anew from the stored blocks, from now on until {@link ChannelState#savepoint} has reached
-     * the chain's height again. Blocks are appended and served meanwhile. If the process ends before, the next one goes on.
+     * the chain's height again. Blocks are appended and served meanwhile. If the process ends before, the next one goes on. The state is
+     * dropped only after an {@link #audit}, for which this method blocks.
      *
      * @param from number of the first block whose signatures and reads are checked again; the codes of those before are taken over as
      *     long as they lead to the stored commit hashes
-     * @throws IllegalStateException if the ledger began with a snapshot or was pruned
+     * @throws OperationRefusedException if a condition prevents the rebuild, such as damage that the audit has found
      */
     public void rebuild(long from) {
+        conditions().require(Operation.REBUILD);
+        try {
+            // The audit records the damage that it finds, and the order is then refused.
+            audit().run(new Pace(0, status -> requireOpen()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the ledger of channel " + channel + " cannot be checked", e);
+        }
         validation.restart(from);
         committer.wake();
     }

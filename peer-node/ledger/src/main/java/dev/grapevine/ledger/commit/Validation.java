@@ -15,6 +15,9 @@ import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.index.ChannelIndexes;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
+import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.CurrentState;
@@ -58,6 +61,7 @@ final class Validation {
 
     private final ChannelId channel;
     private final BlockStore chain;
+    private final Conditions conditions;
     private final ValidationSettings settings;
     private final @Nullable PrivateTables privateTables;
     private final ChannelStores stores;
@@ -73,7 +77,6 @@ final class Validation {
     private volatile long judged;
     private volatile BlockValidator validator;
     private ValidationRun backlog;
-    private volatile @Nullable String obstacle;
     /** From which block on verdicts are wanted anew; null if the state is not to be rebuilt. */
     private volatile @Nullable Long rebuildFrom;
 
@@ -89,6 +92,7 @@ final class Validation {
         this.counts = new TransactionCounts(channel, meters);
         this.channel = channel;
         this.chain = chain;
+        this.conditions = chain.conditions();
         this.settings = settings;
         this.stores = ChannelStores.open(channel, chain, settings, meters, clock);
         this.state = stores.state();
@@ -128,7 +132,7 @@ final class Validation {
     }
 
     ChannelState channelState() {
-        return new ChannelState(state, () -> obstacle);
+        return new ChannelState(state);
     }
 
     /**
@@ -146,7 +150,10 @@ final class Validation {
     }
 
     CurrentState current() {
-        return new CurrentState(state, validator.rules().config(), obstacle);
+        return new CurrentState(
+                state,
+                validator.rules().config(),
+                conditions.detail(Condition.VALIDATION_STOPPED).orElse(null));
     }
 
     PrivateTables privateTables() {
@@ -171,13 +178,7 @@ final class Validation {
         Runnable sync = chain.laterSync();
         // The lock keeps a pruning from starting between the check and the order.
         state.exclusively(() -> {
-            long first = chain.base().height();
-            if (first > 0) {
-                throw new IllegalStateException("the ledger of channel " + channel
-                        + " was created from a snapshot or pruned, and lacks the blocks before " + first
-                        + ", so its state cannot be rebuilt; leave the channel, move its ledger away, and join"
-                        + " again");
-            }
+            conditions.require(Operation.REBUILD);
             // The order must survive a stop that comes before the commit thread has time for it.
             chain.write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.REBUILD_ORDERED, Keys.number(from)));
             rebuildFrom = from;
@@ -186,8 +187,8 @@ final class Validation {
     }
 
     /** The pruning of the channel, with the arguments of {@link Pruner}. */
-    Pruner pruner(Chain durable, Runnable requireState, @Nullable ChannelPrivateData data, Runnable onPruned) {
-        return new Pruner(channel, state, durable, requireState, data, onPruned);
+    Pruner pruner(Chain durable, Runnable onPruned) {
+        return new Pruner(channel, state, durable, onPruned);
     }
 
     /** Begins with the part of a block's validation that needs no state; null if the workers refuse it. On any thread. */
@@ -207,7 +208,7 @@ final class Validation {
      */
     void write(Append next, Runnable validated) {
         Block block = next.block().block();
-        if (obstacle != null || state.savepoint().height() != block.getHeader().getNumber()) {
+        if (hasStopped() || state.savepoint().height() != block.getHeader().getNumber()) {
             chain.write(block);
             return;
         }
@@ -250,7 +251,8 @@ final class Validation {
     }
 
     private void stop(String why, @Nullable RuntimeException fault) {
-        obstacle = "block " + state.savepoint().height() + " cannot be validated: " + why;
+        String obstacle = "block " + state.savepoint().height() + " cannot be validated: " + why;
+        conditions.raise(Condition.VALIDATION_STOPPED, obstacle);
         LOG.error(
                 "Validation stopped: channel={} reason={}. Blocks are still stored and forwarded",
                 channel,
@@ -282,26 +284,45 @@ final class Validation {
         return rebuildFrom == null ? state.savepoint().height() : 0;
     }
 
+    private boolean hasStopped() {
+        return conditions.has(Condition.VALIDATION_STOPPED);
+    }
+
+    /** Says how far the state is behind a chain of this height; empty if it is current, or will never catch up. From any thread. */
+    Optional<String> progress(long height) {
+        long validated = validatedHeight();
+        return validated >= height || (hasStopped() && rebuildFrom == null)
+                ? Optional.empty()
+                : Optional.of(validated + " of " + height + " blocks are validated");
+    }
+
     /** Number of blocks whose verdict is durable, or will never come. */
     long settledHeight() {
-        return obstacle == null ? judged : Long.MAX_VALUE;
+        return hasStopped() ? Long.MAX_VALUE : judged;
     }
 
     /** Whether there are stored blocks that have not been validated and can be. */
     boolean isBehind() {
-        return rebuildFrom != null || (obstacle == null && state.savepoint().height() < chain.height());
+        return rebuildFrom != null || (!hasStopped() && state.savepoint().height() < chain.height());
     }
 
     /** Validates the next of the stored blocks, and returns its size in bytes. */
     int catchUp() {
         Long from = rebuildFrom;
+        if (from != null && conditions.has(Condition.DAMAGED)) {
+            // The state is intact, and the blocks may no longer be able to reproduce it.
+            LOG.error("A rebuild is cancelled, because the ledger is damaged: channel={}", channel);
+            chain.write((open, batch) -> batch.delete(open.of(Table.NOTES), ChainKeys.REBUILD_ORDERED));
+            rebuildFrom = null;
+            return 0;
+        }
         if (from != null) {
             state.clear(from);
             // Otherwise a reopening after a disk error would bring back the old state, as if the rebuild had finished.
             chain.sync();
             validator = begin();
             backlog = new ValidationRun(validator, settings.workers());
-            obstacle = null;
+            conditions.clear(Condition.VALIDATION_STOPPED);
             rebuildFrom = null;
         }
         ValidatedBlock block = attempt(this::decideStored);

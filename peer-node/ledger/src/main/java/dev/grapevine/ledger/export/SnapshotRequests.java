@@ -1,12 +1,17 @@
 package dev.grapevine.ledger.export;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
+import dev.grapevine.ledger.lifecycle.Operation;
+import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -77,12 +82,16 @@ public final class SnapshotRequests {
         } catch (IOException e) {
             throw new UncheckedIOException("the snapshot requests in " + folder + " cannot be read", e);
         }
-        pending.stream().filter(block -> Files.exists(copy(block))).forEach(this::export);
+        for (long block : List.copyOf(pending)) {
+            if (Files.exists(copy(block)) && isAllowed(block)) {
+                export(block);
+            }
+        }
         committed(state.savepoint().height());
     }
 
     private Path copy(long block) {
-        return request(block).resolve("chain");
+        return LedgerFile.DATABASE.in(request(block));
     }
 
     private Path request(long block) {
@@ -91,7 +100,7 @@ public final class SnapshotRequests {
 
     private void committed(long height) {
         long last = height - 1;
-        if (pending.contains(last) && !Files.exists(copy(last))) {
+        if (pending.contains(last) && !Files.exists(copy(last)) && isAllowed(last)) {
             take(last);
         }
         if (height > 0) {
@@ -99,6 +108,18 @@ public final class SnapshotRequests {
                     .filter(block -> !Files.exists(copy(block)))
                     .forEach(this::giveUp);
         }
+    }
+
+    /** Drops a request that a condition rules out. The state of a ledger that is only behind is right for its block. */
+    private boolean isAllowed(long block) {
+        Optional<ActiveCondition> cause = chain.conditions()
+                .strictest(Operation.SNAPSHOT)
+                .filter(active -> active.condition().rule(Operation.SNAPSHOT) == Rule.NO);
+        if (cause.isPresent()) {
+            LOG.error("Snapshot request dropped: channel={} block={} reason={}", channel, block, cause.get());
+            forget(block);
+        }
+        return cause.isEmpty();
     }
 
     private void take(long block) {
@@ -150,15 +171,13 @@ public final class SnapshotRequests {
     /**
      * Takes a snapshot at the last committed block. The future has its directory, and completes while commits wait.
      *
-     * @param requireState throws unless all blocks are in the state; a rebuild would otherwise yield an old snapshot
-     * @throws IllegalStateException if {@link #submit} refuses it
+     * @throws OperationRefusedException if {@link #submit} refuses it
      */
-    public CompletableFuture<Path> takeNow(Runnable requireState) {
+    public CompletableFuture<Path> takeNow() {
         return state.betweenCommits(() -> {
-            requireState.run();
             Verdict<Long> block = submit(0);
             if (!block.isAccepted()) {
-                throw new IllegalStateException(block.rejection().detail());
+                throw new OperationRefusedException(block.rejection().detail());
             }
             return awaited.computeIfAbsent(block.value(), number -> new CompletableFuture<>());
         });
@@ -176,10 +195,14 @@ public final class SnapshotRequests {
      *
      * @param block after which one; 0 for the last that has been committed
      * @return after which block it is taken; refusals are in Fabric's words
+     * @throws OperationRefusedException if a condition prevents it. A passing one does not prevent a request for a later block
      */
     public Verdict<Long> submit(long block) {
         return state.betweenCommits(() -> {
             long last = state.savepoint().height() - 1;
+            if (block == 0 || block == last || chain.conditions().rule(Operation.SNAPSHOT) == Rule.NO) {
+                chain.conditions().require(Operation.SNAPSHOT);
+            }
             long wanted = block == 0 ? last : block;
             String refusal = refusal(wanted, last);
             if (!refusal.isEmpty()) {

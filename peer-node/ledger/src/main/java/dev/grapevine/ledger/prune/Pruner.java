@@ -3,16 +3,16 @@ package dev.grapevine.ledger.prune;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
-import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.ManualCompaction;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.statedb.DetachedHistory;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.PruneResult;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +22,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToLongFunction;
 import org.hyperledger.fabric.protos.common.Block;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,30 +40,17 @@ public final class Pruner implements AutoCloseable {
     private final RocksStateStore state;
     private final BlockStore store;
     private final Chain chain;
-    private final Runnable requireState;
-    private final @Nullable ChannelPrivateData privateData;
     private final Runnable onPruned;
     private final ManualCompaction compaction;
     private final Footprint footprint;
     private final Lock turn = new ReentrantLock();
 
-    /**
-     * @param requireState throws an {@link IllegalStateException} unless all blocks are in the state
-     * @param onPruned runs whenever the chain begins at a later block
-     */
-    public Pruner(
-            ChannelId channel,
-            RocksStateStore state,
-            Chain chain,
-            Runnable requireState,
-            @Nullable ChannelPrivateData privateData,
-            Runnable onPruned) {
+    /** @param onPruned runs whenever the chain begins at a later block */
+    public Pruner(ChannelId channel, RocksStateStore state, Chain chain, Runnable onPruned) {
         this.channel = channel;
         this.state = state;
         this.store = state.chain();
         this.chain = chain;
-        this.requireState = requireState;
-        this.privateData = privateData;
         this.onPruned = onPruned;
         this.compaction = new ManualCompaction(store);
         this.footprint = new Footprint(store);
@@ -81,7 +67,7 @@ public final class Pruner implements AutoCloseable {
      * @param below unsigned
      * @param archive the directory below which the blocks are written first
      * @throws IllegalArgumentException if the last block would be removed
-     * @throws IllegalStateException if the ledger cannot be pruned at present
+     * @throws OperationRefusedException if the ledger cannot be pruned at present
      * @throws IOException if the archive cannot be written, or the next step would fill a disk
      */
     public PruneResult prune(long below, Optional<Path> archive, Progress progress) throws IOException {
@@ -113,28 +99,19 @@ public final class Pruner implements AutoCloseable {
     }
 
     private PruneResult inTurn(long below, Job job) throws IOException {
-        requireReady();
+        store.conditions().require(Operation.PRUNE);
         long last = chain.height() - 1;
         if (Long.compareUnsigned(below, last) > 0) {
             throw new IllegalArgumentException("the last block of channel " + channel + " is " + last
                     + " and is never pruned, so the blocks below " + Long.toUnsignedString(below) + " cannot all go");
         }
         if (!turn.tryLock()) {
-            throw new IllegalStateException("channel " + channel + " is being pruned already; try again later");
+            throw new OperationRefusedException("channel " + channel + " is being pruned already; try again later");
         }
         try {
             return job.run();
         } finally {
             turn.unlock();
-        }
-    }
-
-    /** A rebuild and the scan for missing private data read the old blocks. */
-    private void requireReady() {
-        requireState.run();
-        if (privateData != null && !privateData.hasListedAllMissing()) {
-            throw new IllegalStateException("the blocks of channel " + channel
-                    + " are being searched for missing private data; try again later");
         }
     }
 
@@ -198,7 +175,7 @@ public final class Pruner implements AutoCloseable {
         private Slice read(long enough) {
             // In this order, so that a rebuild fails either the check or the write of the history.
             DetachedHistory history = new DetachedHistory(state);
-            requireReady();
+            store.conditions().require(Operation.PRUNE);
             List<Block> blocks = new ArrayList<>();
             long bytes = 0;
             long expanded = 0;
@@ -225,10 +202,6 @@ public final class Pruner implements AutoCloseable {
 
         /** On a nearly full disk, the blocks go one blob file at a time, and only if all that is copied out of that file fits. */
         PruneResult run(long below, Progress progress) throws IOException {
-            Optional<RuntimeException> failure = store.writeFailure();
-            if (failure.isPresent()) {
-                throw new IOException(Printable.reason(failure.get()) + ". Pruning is possible once writes resume");
-            }
             Pass pass = new Pass(chain.first(), below, progress);
             long before = footprint.blobBytes();
             long end = Math.max(below, chain.first());
@@ -296,9 +269,9 @@ public final class Pruner implements AutoCloseable {
                     LastBlock.of(slice.blocks().get(slice.blocks().size() - 1).getHeader());
             Runnable sync = store.laterSync();
             state.exclusively(() -> {
-                requireReady();
+                store.conditions().require(Operation.PRUNE);
                 if (chain.first() != first) {
-                    throw new IllegalStateException("the ledger was reopened during the pruning; try again");
+                    throw new OperationRefusedException("the ledger was reopened during the pruning; try again");
                 }
                 store.prune(last, configuration, slice.history()::put);
             });

@@ -101,11 +101,6 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
                 done);
     }
 
-    /** While a Go peer's values are being imported, queries of collections fail, since they could miss keys that the Go peer had. */
-    public void setImporting(boolean importing) {
-        tables.importing = importing;
-    }
-
     @Override
     public void prepare(
             Block block,
@@ -278,11 +273,6 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
     @Override
     public List<MissingCount> missingCounts() {
         return tables.counts.list();
-    }
-
-    /** Whether the list of missing sets is complete. It is not while old blocks are scanned, as after joining a collection. */
-    public boolean hasListedAllMissing() {
-        return state.get().store().betweenCommits(scan::isDone);
     }
 
     @Override

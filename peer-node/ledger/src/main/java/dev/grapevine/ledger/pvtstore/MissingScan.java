@@ -1,6 +1,8 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -34,6 +36,7 @@ import org.rocksdb.RocksIterator;
 final class MissingScan {
     private static final byte[] POSITION = "missing-scan".getBytes(StandardCharsets.UTF_8);
     private static final byte[] DONE = new byte[0];
+    private static final String UNFINISHED = "the search reads its old blocks";
     private static final int BLOCKS_A_STEP = 100;
     private static final int KEYS_A_STEP = 500;
 
@@ -46,8 +49,15 @@ final class MissingScan {
     }
 
     /** Has the scan begin anew. */
-    static void order(PrivateBatch changes) throws RocksDBException {
+    static void order(PrivateBatch changes, Conditions conditions) throws RocksDBException {
         changes.batch.delete(changes.open.of(Table.NOTES), POSITION);
+        conditions.raise(Condition.SCANNING, UNFINISHED);
+    }
+
+    /** Sets the channel's condition from the stored position, while nothing is committed. */
+    static void report(PrivateTables tables) {
+        boolean isDone = Arrays.equals(tables.chain.get(Table.NOTES, POSITION).orElse(null), DONE);
+        tables.chain.conditions().set(Condition.SCANNING, isDone ? Optional.empty() : Optional.of(UNFINISHED));
     }
 
     /** The number of the lowest block that is scanned, followed by the next key of the state; null before the first step. */
@@ -62,7 +72,7 @@ final class MissingScan {
     }
 
     /** Whether the scan is over, so that every set which this peer lacks has its note. */
-    boolean isDone() {
+    private boolean isDone() {
         return Arrays.equals(position(), DONE);
     }
 
@@ -103,6 +113,7 @@ final class MissingScan {
         tables.state.exclusively(() -> {
             if (Arrays.equals(position(), from)) {
                 tables.write(changes -> changes.batch.put(changes.open.of(Table.NOTES), POSITION, step.add(changes)));
+                report(tables);
             }
         });
     }

@@ -187,7 +187,7 @@ final class PrivateCommit {
                 .filter(collection -> before.containsKey(collection.getKey()) && tables.keeps(collection.getValue()))
                 .anyMatch(collection -> !tables.keeps(Objects.requireNonNull(before.get(collection.getKey()))));
         if (admitted) {
-            MissingScan.order(changes);
+            MissingScan.order(changes, tables.chain.conditions());
         }
         tables.tell(PrivateDataListener::listChanged);
     }

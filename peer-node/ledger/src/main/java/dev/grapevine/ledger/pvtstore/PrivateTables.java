@@ -43,9 +43,6 @@ public final class PrivateTables implements StateParticipant {
     /** The last block that has purged a key since the ledger was opened or cleared; -1 if there is none. It is set before that block is written. */
     volatile long lastPurge = -1;
 
-    /** Whether the values of a Go peer that ran here before are being imported. */
-    volatile boolean importing;
-
     /** When the last block was committed or, before that, when the ledger was opened. */
     volatile Instant quietSince;
 
@@ -91,6 +88,7 @@ public final class PrivateTables implements StateParticipant {
     private void count() {
         pushed.count();
         counts.clear();
+        MissingScan.report(this);
         chain.run(open -> {
             TableRows.each(
                     open,

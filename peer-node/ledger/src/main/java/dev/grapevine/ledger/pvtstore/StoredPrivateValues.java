@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.ReadRefusedException;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -69,7 +70,7 @@ final class StoredPrivateValues implements PrivateValues {
         this.snapshot = snapshot;
         this.freshSince = firstSecondOf(fresh);
         this.heldSince = firstSecondOf(held);
-        this.importing = tables.importing;
+        this.importing = tables.chain.conditions().has(Condition.IMPORTING);
     }
 
     private long firstSecondOf(Duration past) {

@@ -2,8 +2,10 @@ package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,17 +46,19 @@ public abstract class ChannelDatabase implements AutoCloseable {
     private @Nullable RocksTables tables;
 
     private final HeightMark mark;
+    private final Conditions conditions;
     private final DamageMark damage;
     private final AtomicReference<@Nullable RuntimeException> writeFailure = new AtomicReference<>();
     private volatile Runnable onWriteFailure = () -> {};
     private final AtomicInteger reopenings = new AtomicInteger();
     private boolean closed;
 
-    protected ChannelDatabase(ChannelId channel, Path folder) throws IOException {
+    protected ChannelDatabase(ChannelId channel, Path folder, Conditions conditions) throws IOException {
         this.channel = channel;
         this.folder = folder;
         this.mark = new HeightMark(folder);
-        this.damage = new DamageMark(folder);
+        this.conditions = conditions;
+        this.damage = new DamageMark(folder, conditions);
     }
 
     /**
@@ -129,7 +133,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
             throw new IOException(
                     "No space left on device: resuming needs " + needed + " bytes, and " + free + " are free");
         }
-        Path trial = folder.resolveSibling("trial");
+        Path trial = LedgerFile.TRIAL.beside(folder);
         try {
             Files.write(trial, new byte[TRIAL_BYTES]);
         } finally {
@@ -280,7 +284,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
 
     /** Where it is kept which snapshots are asked for. */
     public Path requestedSnapshots() {
-        return ChannelFolders.snapshots(folder);
+        return LedgerFile.SNAPSHOT_REQUESTS.beside(folder);
     }
 
     /**
@@ -329,7 +333,8 @@ public abstract class ChannelDatabase implements AutoCloseable {
         return () -> {
             syncLog(0);
             if (reopenings.get() != before) {
-                throw new IllegalStateException("the ledger of channel " + channel + " was reopened during the write");
+                throw new OperationRefusedException(
+                        "the ledger of channel " + channel + " was reopened during the write");
             }
         };
     }
@@ -358,6 +363,11 @@ public abstract class ChannelDatabase implements AutoCloseable {
     /** The record of the damage that any read or write has met. */
     public DamageMark damage() {
         return damage;
+    }
+
+    /** The conditions of the channel, as far as they concern this database. */
+    public final Conditions conditions() {
+        return conditions;
     }
 
     /** The directory of RocksDB's files. */

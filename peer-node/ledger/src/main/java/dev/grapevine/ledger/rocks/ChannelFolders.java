@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folders of a ledger directory: {@code CHANNEL/chain} is a database, {@code CHANNEL/height} how long it was,
- * {@code CHANNEL/snapshots} has the requests for snapshots, {@code CHANNEL/left} says that the channel was left, and {@code _CHANNEL} (no channel is called that) is one whose creation or removal has not finished.
+ * The directory of all ledgers. It has a directory for each channel, whose entries {@link LedgerFile} lists. {@code _CHANNEL}, which is no
+ * legal name of a channel, is a directory whose creation or removal has not finished.
  */
 public final class ChannelFolders {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelFolders.class);
@@ -64,26 +65,36 @@ public final class ChannelFolders {
                 .map(folder -> new ChannelId(folder.getFileName().toString()))
                 .filter(this::exists)
                 .filter(channel -> Files.exists(leftMark(channel)) == left)
-                .filter(channel -> !new LedgerName(root.resolve(channel.name())).isForeignTo(channel))
+                .filter(channel -> !new LedgerName(directory(channel)).isForeignTo(channel))
                 .toList();
+    }
+
+    /** The phase that a channel's files give it. */
+    public Phase phase(ChannelId channel) {
+        if (marks().has(channel, ChannelMarks.Mark.PAUSED)) {
+            return Phase.PAUSED;
+        }
+        if (!exists(channel)) {
+            return Phase.ABSENT;
+        }
+        return Files.exists(leftMark(channel)) ? Phase.LEFT : Phase.UNOPENED;
     }
 
     public boolean exists(ChannelId channel) {
         return Files.isDirectory(of(channel));
     }
 
-    public Path of(ChannelId channel) {
-        return root.resolve(channel.name()).resolve("chain");
+    public Path directory(ChannelId channel) {
+        return root.resolve(channel.name());
     }
 
-    /** Where it is kept which snapshots are asked for, for a chain in {@link #of}. */
-    static Path snapshots(Path chain) {
-        return chain.resolveSibling("snapshots");
+    public Path of(ChannelId channel) {
+        return LedgerFile.DATABASE.in(directory(channel));
     }
 
     /** Where a chain's height is noted, for a chain in {@link #of}. */
     public static Path heightMark(Path chain) {
-        return chain.resolveSibling("height");
+        return LedgerFile.HEIGHT.beside(chain);
     }
 
     /** The height before a rollback, for a chain in {@link #of}. */
@@ -92,7 +103,7 @@ public final class ChannelFolders {
     }
 
     private Path leftMark(ChannelId channel) {
-        return root.resolve(channel.name()).resolve("left");
+        return LedgerFile.LEFT.in(directory(channel));
     }
 
     private Path unfinished(ChannelId channel) {
@@ -102,7 +113,7 @@ public final class ChannelFolders {
     /** An empty folder for the database of a channel to be. */
     public Path begin(ChannelId channel) throws IOException {
         delete(unfinished(channel));
-        Path chain = unfinished(channel).resolve("chain");
+        Path chain = LedgerFile.DATABASE.in(unfinished(channel));
         PrivateFiles.createFolder(chain);
         return chain;
     }
@@ -114,7 +125,7 @@ public final class ChannelFolders {
 
     /** Gives it its name, durably. */
     public void finish(ChannelId channel) throws IOException {
-        Path directory = root.resolve(channel.name());
+        Path directory = directory(channel);
         if (Files.isDirectory(directory)) {
             moveAside(channel);
         }
@@ -133,14 +144,14 @@ public final class ChannelFolders {
         while (Files.exists(root.resolve(channel + "~" + number))) {
             number++;
         }
-        Path aside = Files.move(root.resolve(channel.name()), root.resolve(channel + "~" + number));
+        Path aside = Files.move(directory(channel), root.resolve(channel + "~" + number));
         LOG.warn("Moved the remains of an earlier ledger aside: channel={} directory={}", channel, aside);
     }
 
     /** Deletes a channel's directory. It loses its name first, so that {@link #open} finishes the deletion after a crash. */
     public void remove(ChannelId channel) throws IOException {
         if (exists(channel)) {
-            Files.move(root.resolve(channel.name()), unfinished(channel), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(directory(channel), unfinished(channel), StandardCopyOption.ATOMIC_MOVE);
             sync(root);
             delete(unfinished(channel));
         }
@@ -153,13 +164,13 @@ public final class ChannelFolders {
     public void markLeft(ChannelId channel) throws IOException {
         if (exists(channel) && !Files.exists(leftMark(channel))) {
             Files.createFile(leftMark(channel));
-            sync(root.resolve(channel.name()));
+            sync(directory(channel));
         }
     }
 
     public void markJoined(ChannelId channel) throws IOException {
         if (Files.deleteIfExists(leftMark(channel))) {
-            sync(root.resolve(channel.name()));
+            sync(directory(channel));
         }
     }
 

@@ -5,7 +5,11 @@ import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Stores what the offline {@code peer node} commands have decided about channels. A mark is the empty file {@code +MARK/CHANNEL} in the ledger
@@ -38,6 +42,46 @@ public record ChannelMarks(Path root) {
     public void clear(ChannelId channel, Mark mark) throws IOException {
         if (Files.deleteIfExists(directory(mark).resolve(channel.name()))) {
             ChannelFolders.sync(directory(mark));
+        }
+    }
+
+    /** Returns the channels that have each mark. */
+    public Map<Mark, List<ChannelId>> all() throws IOException {
+        Map<Mark, List<ChannelId>> all = new EnumMap<>(Mark.class);
+        for (Mark mark : Mark.values()) {
+            try (Stream<Path> files = Files.exists(directory(mark)) ? Files.list(directory(mark)) : Stream.empty()) {
+                all.put(
+                        mark,
+                        files.map(file -> String.valueOf(file.getFileName()))
+                                .filter(ChannelId::isLegal)
+                                .map(ChannelId::new)
+                                .toList());
+            }
+        }
+        return all;
+    }
+
+    /** Sets the marks that {@link #all} has returned. */
+    public void setAll(Map<Mark, List<ChannelId>> marks) throws IOException {
+        for (Map.Entry<Mark, List<ChannelId>> mark : marks.entrySet()) {
+            for (ChannelId channel : mark.getValue()) {
+                set(channel, mark.getKey());
+            }
+        }
+    }
+
+    /** Whether the directory of the ledgers has nothing but marks. */
+    public boolean areAlone() throws IOException {
+        List<Path> directories = Stream.of(Mark.values()).map(this::directory).toList();
+        try (Stream<Path> entries = Files.list(root)) {
+            return entries.allMatch(directories::contains);
+        }
+    }
+
+    /** Deletes all marks. */
+    public void deleteAll() throws IOException {
+        for (Mark mark : Mark.values()) {
+            PrivateFiles.deleteTree(directory(mark));
         }
     }
 

@@ -1,15 +1,15 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,20 +22,25 @@ public final class DamageMark {
 
     private final DurableFile file;
     private final Lock lock = new ReentrantLock();
-    private volatile @Nullable String finding;
+    private final Conditions conditions;
     private long findings;
-    private Runnable listener = () -> {};
 
-    public DamageMark(Path database) throws IOException {
-        this.file = new DurableFile(database.resolveSibling("damaged"));
-        this.finding = file.read()
-                .map(bytes -> Printable.of(new String(bytes, StandardCharsets.UTF_8)))
-                .orElse(null);
+    /** The conditions follow the mark from now on. */
+    DamageMark(Path database, Conditions conditions) throws IOException {
+        this.file = fileOf(database);
+        this.conditions = conditions;
+        report(database, conditions);
     }
 
-    /** The first damage that was found; empty if none is known. Does not block. */
-    public Optional<String> finding() {
-        return Optional.ofNullable(finding);
+    private static DurableFile fileOf(Path database) {
+        return new DurableFile(LedgerFile.DAMAGED.beside(database));
+    }
+
+    /** Sets the condition from a database's stored mark. */
+    public static void report(Path database, Conditions conditions) throws IOException {
+        conditions.set(
+                Condition.DAMAGED,
+                fileOf(database).read().map(bytes -> Printable.of(new String(bytes, StandardCharsets.UTF_8))));
     }
 
     /** Records damage, and returns whether it is the first. If the disk does not take the file, the mark lasts until the database is closed. */
@@ -43,28 +48,16 @@ public final class DamageMark {
         lock.lock();
         try {
             findings++;
-            if (finding != null) {
+            if (conditions.has(Condition.DAMAGED)) {
                 return false;
             }
-            finding = what;
-            listener.run();
+            conditions.raise(Condition.DAMAGED, what);
             try {
                 file.replace(what.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 LOG.warn("Cannot record that a ledger is damaged: file={} reason={}", file, Printable.reason(e));
             }
             return true;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Sets the one listener that is run now, and whenever the mark is set or removed. */
-    public void watch(Runnable changed) {
-        lock.lock();
-        try {
-            listener = changed;
-            changed.run();
         } finally {
             lock.unlock();
         }
@@ -86,8 +79,7 @@ public final class DamageMark {
         try {
             if (count == findings) {
                 Files.deleteIfExists(file.path());
-                finding = null;
-                listener.run();
+                conditions.clear(Condition.DAMAGED);
             }
         } finally {
             lock.unlock();

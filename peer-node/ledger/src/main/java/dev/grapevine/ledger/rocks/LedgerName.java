@@ -79,7 +79,7 @@ record LedgerName(Path directory) {
                 ColumnFamilyOptions table = new ColumnFamilyOptions();
                 RocksDB database = RocksDB.openReadOnly(
                         options,
-                        directory.resolve("chain").toString(),
+                        LedgerFile.DATABASE.in(directory).toString(),
                         List.of(
                                 new ColumnFamilyDescriptor(Table.NOTES.utf8(), table),
                                 new ColumnFamilyDescriptor(Table.BLOCKS.utf8(), table)),

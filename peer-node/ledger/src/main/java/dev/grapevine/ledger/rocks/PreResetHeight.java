@@ -14,7 +14,7 @@ import java.nio.file.Path;
  */
 public record PreResetHeight(Path directory) {
     private DurableFile file() {
-        return new DurableFile(directory.resolve("__preResetHeight"));
+        return new DurableFile(LedgerFile.PRE_RESET_HEIGHT.in(directory));
     }
 
     /** Returns 0 if no height is recorded. */

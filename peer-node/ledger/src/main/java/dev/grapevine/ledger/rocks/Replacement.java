@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param directory the channel's directory
  */
 public record Replacement(Path directory) {
-    private static final String CHAIN = "chain";
+    private static final String CHAIN = LedgerFile.DATABASE.fileName();
     private static final String REPLACED = "replaced-";
 
     /** Manages the replacement of the database in a {@code chain} directory. */
@@ -26,11 +26,11 @@ public record Replacement(Path directory) {
     }
 
     private Path building() {
-        return directory.resolve("repair");
+        return LedgerFile.REPAIR.in(directory);
     }
 
     private Path decided() {
-        return directory.resolve("repaired");
+        return LedgerFile.REPAIRED.in(directory);
     }
 
     /** Returns an empty directory for the new database. Files that the caller puts beside it are deleted later. */
@@ -61,7 +61,7 @@ public record Replacement(Path directory) {
             }
             // Both describe the old database.
             Files.deleteIfExists(ChannelFolders.heightMark(chain));
-            new DamageMark(chain).clear(0);
+            Files.deleteIfExists(LedgerFile.DAMAGED.in(directory));
             ChannelFolders.sync(directory);
             move(decided().resolve(CHAIN), chain);
         }

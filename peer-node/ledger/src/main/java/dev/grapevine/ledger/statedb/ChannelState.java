@@ -16,17 +16,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** The world state of a channel, for readers on any thread. Each answer is of one moment; blocks are committed meanwhile. */
 public final class ChannelState {
     private final RocksStateStore store;
-    private final Supplier<@Nullable String> obstacle;
 
-    public ChannelState(RocksStateStore store, Supplier<@Nullable String> obstacle) {
+    public ChannelState(RocksStateStore store) {
         this.store = store;
-        this.obstacle = obstacle;
     }
 
     /** Up to which block it goes. It can be behind the chain, after an upgrade for example. */
@@ -37,11 +33,6 @@ public final class ChannelState {
     /** As {@link LedgerMoment#revision}, of the state as it is now. */
     public Object revision() {
         return store.revision();
-    }
-
-    /** Why no block behind the {@link #savepoint} will ever be validated; empty if all is well. */
-    public Optional<String> obstacle() {
-        return Optional.ofNullable(obstacle.get());
     }
 
     /** Looks up a key. */

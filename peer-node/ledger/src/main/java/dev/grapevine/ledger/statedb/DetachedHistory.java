@@ -8,6 +8,7 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ public final class DetachedHistory {
      */
     public void put(RocksTables open, WriteBatch batch) throws RocksDBException {
         if (build != state.build()) {
-            throw new IllegalStateException("the ledger was rebuilt or reopened during the pruning; try again");
+            throw new OperationRefusedException("the ledger was rebuilt or reopened during the pruning; try again");
         }
         for (var row : rows.entrySet()) {
             batch.put(open.of(Table.HISTORY), row.getKey().toByteArray(), row.getValue());

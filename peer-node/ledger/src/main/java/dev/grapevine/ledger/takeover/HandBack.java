@@ -5,6 +5,7 @@ import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.HeldSets;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,7 +71,7 @@ public final class HandBack {
             throw new IOException("there is no transient store of a Go peer in " + goPeer.transientStore()
                     + "; check peer.fileSystemPath");
         }
-        this.folders = ChannelFolders.open(directory.resolve("ledgers"));
+        this.folders = ChannelFolders.open(LedgerFile.rootIn(directory));
     }
 
     /** The joined channels, also those that the Go peer has yet to join, and the left channels that it still has. */

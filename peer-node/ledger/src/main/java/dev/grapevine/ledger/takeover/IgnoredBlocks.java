@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.takeover;
 
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,7 @@ import java.nio.file.Path;
  */
 record IgnoredBlocks(Path directory) {
     private DurableFile file() {
-        return new DurableFile(directory.resolve("go-height-at-rollback"));
+        return new DurableFile(LedgerFile.GO_HEIGHT_AT_ROLLBACK.in(directory));
     }
 
     /** Returns 0 if no height is recorded. */

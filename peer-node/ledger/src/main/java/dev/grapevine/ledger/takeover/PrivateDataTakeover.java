@@ -2,12 +2,16 @@ package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
@@ -86,10 +90,7 @@ public final class PrivateDataTakeover {
         this.disk = disk;
         // The blocks that a rollback has removed may purge keys that the Go peer's files still contain.
         this.neededHeight = Math.max(ledger.chain().height(), ledger.preResetHeight());
-        this.mark = new DurableFile(goPeer.root()
-                .resolve("ledgers")
-                .resolve(ledger.channel().name())
-                .resolve("transient-store-taken"));
+        this.mark = mark(goPeer, ledger.channel());
     }
 
     /**
@@ -104,22 +105,36 @@ public final class PrivateDataTakeover {
             return CompletableFuture.completedFuture(new Summary(0, 0, 0));
         }
         PrivateDataTakeover takeover = new PrivateDataTakeover(goPeer, ledger, loop, disk);
-        takeover.isNewTakeover = !takeover.isImported();
-        takeover.privateData.setImporting(takeover.isNewTakeover);
+        takeover.isNewTakeover = reportPending(folder, ledger.channel(), ledger.conditions());
         takeover.attemptAfter(Duration.ZERO);
-        return takeover.result.whenComplete((summary, failure) -> takeover.privateData.setImporting(false));
+        return takeover.result.whenComplete(
+                (summary, failure) -> ledger.conditions().clear(Condition.IMPORTING));
     }
 
-    private boolean isImported() {
+    /** Raises {@link Condition#IMPORTING} if the Go peer's private data of a channel has yet to be imported, and returns whether it has. */
+    public static boolean reportPending(Path folder, ChannelId channel, Conditions conditions) {
+        GoPeerFolder goPeer = new GoPeerFolder(folder);
+        boolean isPending = goPeer.has(channel) && !isImported(goPeer, channel);
+        if (isPending) {
+            conditions.raise(Condition.IMPORTING, "queries of collections fail until it has the Go peer's values");
+        }
+        return isPending;
+    }
+
+    private static DurableFile mark(GoPeerFolder goPeer, ChannelId channel) {
+        return new DurableFile(LedgerFile.IMPORTED_PRIVATE_FILES.in(goPeer.root(), channel));
+    }
+
+    private static boolean isImported(GoPeerFolder goPeer, ChannelId channel) {
         try {
-            return Arrays.equals(mark.read().orElse(null), goPeerFiles());
+            return Arrays.equals(mark(goPeer, channel).read().orElse(null), privateFiles(goPeer));
         } catch (IOException e) {
             // The import reports the files that it cannot read.
             return false;
         }
     }
 
-    private byte[] goPeerFiles() throws IOException {
+    private static byte[] privateFiles(GoPeerFolder goPeer) throws IOException {
         return goPeer.privateFiles().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -140,8 +155,7 @@ public final class PrivateDataTakeover {
             }
         } catch (IOException | RuntimeException e) {
             if (!ledger.isClosed()
-                    && (e instanceof CompletionException
-                            || ledger.writeFailure().isPresent())) {
+                    && (e instanceof CompletionException || ledger.conditions().has(Condition.UNWRITABLE))) {
                 LOG.warn(
                         "Private data takeover is retried: channel={} reason={}",
                         ledger.channel(),
@@ -154,7 +168,7 @@ public final class PrivateDataTakeover {
     }
 
     private boolean isReady() {
-        return ledger.validatedHeight() >= neededHeight && privateData.hasListedAllMissing();
+        return ledger.validatedHeight() >= neededHeight && !ledger.conditions().has(Condition.SCANNING);
     }
 
     /** Returns false if some sets cannot be taken yet: their blocks are not here, or a new block has started another scan. */
@@ -189,7 +203,7 @@ public final class PrivateDataTakeover {
                 added(set.writes());
             });
             writeBatch();
-            mark.replace(goPeerFiles());
+            mark.replace(privateFiles(goPeer));
         }
     }
 

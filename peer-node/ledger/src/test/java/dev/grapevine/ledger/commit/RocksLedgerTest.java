@@ -10,6 +10,7 @@ import dev.grapevine.ledger.blockstore.ChainCursor;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.StoredTransaction;
 import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.EventLoop;
@@ -196,7 +197,8 @@ class RocksLedgerTest {
         Files.createSymbolicLink(height, FULL);
         assertThatThrownBy(() -> append(three.get(0))).cause().hasMessageContaining("No space left");
         Files.delete(height);
-        while (ledger.writeFailure().isPresent() && !Thread.currentThread().isInterrupted()) {
+        while (ledger.conditions().has(Condition.UNWRITABLE)
+                && !Thread.currentThread().isInterrupted()) {
             Thread.onSpinWait();
         }
 

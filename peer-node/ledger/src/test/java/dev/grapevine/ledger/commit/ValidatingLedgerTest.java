@@ -12,6 +12,7 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
@@ -125,10 +126,14 @@ class ValidatingLedgerTest {
         Files.createSymbolicLink(height, Path.of("/dev/full"));
 
         open(SETTINGS);
-        while (ledger.writeFailure().isEmpty() && !Thread.currentThread().isInterrupted()) {
+        while (!ledger.conditions().has(Condition.UNWRITABLE)
+                && !Thread.currentThread().isInterrupted()) {
             Thread.onSpinWait();
         }
-        assertThat(ledger.writeFailure()).get().asString().contains("No space left");
+        assertThat(ledger.conditions().detail(Condition.UNWRITABLE))
+                .get()
+                .asString()
+                .contains("No space left");
         assertThat(ledger.settledHeight()).isZero();
 
         CompletableFuture<Void> settled = new CompletableFuture<>();
@@ -255,7 +260,7 @@ class ValidatingLedgerTest {
 
         ChannelState state = ledger.state();
         assertThat(state.savepoint().height()).isEqualTo(170);
-        assertThat(state.obstacle()).hasValueSatisfying(why -> assertThat(why).contains("block 170"));
+        assertThat(ledger.obstacle()).hasValueSatisfying(why -> assertThat(why).contains("block 170"));
         assertThat(ledger.settledHeight()).isEqualTo(172);
         assertThat(verdicts(ledger.chain().blocks(171, 171, 1)).get(0).codes())
                 .isNotEmpty()

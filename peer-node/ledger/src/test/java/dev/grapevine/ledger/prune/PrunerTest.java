@@ -23,6 +23,7 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
@@ -119,8 +120,7 @@ class PrunerTest {
                 new TestChain(NAME).of(number, ledger.lastHash(), transaction.toByteString()),
                 failure -> appended.complete(Optional.ofNullable(failure)));
         assertThat(appended.join()).isEmpty();
-        while (ledger.settledHeight() <= number
-                || !ledger.privateData().orElseThrow().hasListedAllMissing()) {
+        while (ledger.settledHeight() <= number || ledger.conditions().has(Condition.SCANNING)) {
             Thread.onSpinWait();
         }
         return transaction;
@@ -233,7 +233,8 @@ class PrunerTest {
         append(old);
         assertThat(chain.code(new TransactionPosition(4, 0))).isEqualTo(TxValidationCode.DUPLICATE_TXID_VALUE);
         assertThat(chain.verify().blocks()).isEqualTo(2);
-        assertThatThrownBy(() -> ledger.rebuild(0)).hasMessageContaining("lacks the blocks before 3");
+        assertThatThrownBy(() -> ledger.rebuild(0))
+                .hasMessageContaining("begins at block 3. Its state cannot be rebuilt");
     }
 
     @Test

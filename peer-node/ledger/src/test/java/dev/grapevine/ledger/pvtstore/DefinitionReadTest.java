@@ -39,7 +39,7 @@ class DefinitionReadTest {
 
     @Test
     void aBlockIsCommittedDuringAQuestionAndDoesNotChangeItsAnswer() {
-        ChannelState state = new ChannelState(channel.store, () -> null);
+        ChannelState state = new ChannelState(channel.store);
         Envelope definition = channel.definition(collection("new", ORG1));
 
         boolean seen = state.ofDefinitions(channel.config(), definitions -> {

@@ -12,6 +12,7 @@ import dev.grapevine.ledger.backup.CompletedBackup;
 import dev.grapevine.ledger.backup.Manifest;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.proto.Hex;
@@ -100,7 +101,7 @@ class FalseAlarmTest {
                         .hasMessageStartingWith("the backup directory is damaged")
                         .hasMessageContaining(stored.toString());
 
-                assertThat(open.damage()).isEmpty();
+                assertThat(open.conditions().detail(Condition.DAMAGED)).isEmpty();
                 Files.delete(stored);
                 return backup.ofRunning(Optional.empty(), any -> Optional.of(open), Progress.NONE);
             });

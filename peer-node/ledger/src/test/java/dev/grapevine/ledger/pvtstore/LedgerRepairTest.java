@@ -16,6 +16,7 @@ import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
@@ -32,6 +33,7 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -113,7 +115,9 @@ class LedgerRepairTest {
             try {
                 answers.put(name, question.apply(open));
             } catch (LedgerException e) {
-                assertThat(open.damage()).as(e.getMessage()).isPresent();
+                assertThat(open.conditions().detail(Condition.DAMAGED))
+                        .as(e.getMessage())
+                        .isPresent();
             }
         });
         return answers;
@@ -164,8 +168,8 @@ class LedgerRepairTest {
 
         try {
             ledger.backUp();
-        } catch (IOException e) {
-            assertThat(e).hasMessageContaining("is damaged");
+        } catch (OperationRefusedException e) {
+            assertThat(e).hasMessageContaining("has a damaged ledger");
         }
         assertThat(new Verification(ledger.backups(), ledger.backups().newest(Optional.empty())).run(Progress.NONE))
                 .hasSize(1);
@@ -195,7 +199,7 @@ class LedgerRepairTest {
         ledger.open(open -> {
             Map<String, Object> answers = answers(open);
             assertThat(answers).containsAllEntriesOf(rightAnswers(certain));
-            assertThat(open.damage()).isEmpty();
+            assertThat(open.conditions().detail(Condition.DAMAGED)).isEmpty();
             pullMissingSets(open, outcome);
             assertThat(answers(open)).containsAllEntriesOf(rightAnswers(kind.equals("transient") ? certain : ""));
             return assertThat(open.audit().run(new Pace(0, Progress.NONE))).hasSize(0);
@@ -372,7 +376,7 @@ class LedgerRepairTest {
             return assertThat(open.audit().run(new Pace(0, Progress.NONE))).hasSize(1);
         });
 
-        assertThatThrownBy(ledger::backUp).hasMessageContaining("is damaged");
+        assertThatThrownBy(ledger::backUp).hasMessageContaining("has a damaged ledger");
     }
 
     /** A compaction that has already read a table would replace it, and the damage with it. */
@@ -425,7 +429,7 @@ class LedgerRepairTest {
 
             assertThatThrownBy(() -> backup.ofRunning(Optional.empty(), any -> Optional.of(open), Progress.NONE))
                     .hasMessageContaining("synced writes are lost");
-            assertThat(open.damage()).isPresent();
+            assertThat(open.conditions().detail(Condition.DAMAGED)).isPresent();
 
             assertThat(open.audit().run(new Pace(0, Progress.NONE))).isEmpty();
             assertThat(backup.ofRunning(Optional.empty(), any -> Optional.of(open), Progress.NONE)

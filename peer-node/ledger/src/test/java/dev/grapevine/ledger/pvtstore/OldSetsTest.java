@@ -192,7 +192,8 @@ class OldSetsTest {
                 new PrivateDataChannel(other, new PrivateDataSettings(new MspId(ORG1), 1000), false)) {
             place = old.writeWithout("ours", whole);
             old.purge("ours", "k1");
-            old.store.write(write -> MissingScan.order(new PrivateBatch(write, new MissingCounts())));
+            old.store.write(
+                    write -> MissingScan.order(new PrivateBatch(write, new MissingCounts()), old.chain.conditions()));
             old.chain.sync();
         }
 

@@ -15,6 +15,7 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -150,7 +151,7 @@ class PrivateDataTakeoverTest {
     void stillWaitsForThoseBlocksAfterARestart() throws IOException {
         define(ORG1, ORG2);
         store(Height.ofBlock(ledger.height()), write("later", 10));
-        while (!data.hasListedAllMissing()) {
+        while (ledger.conditions().has(Condition.SCANNING)) {
             Thread.onSpinWait();
         }
         CompletableFuture<Summary> interrupted = takeOver();

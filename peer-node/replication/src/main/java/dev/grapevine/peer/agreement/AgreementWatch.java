@@ -258,13 +258,7 @@ public final class AgreementWatch {
 
     /** Says which other organisations agree with each other and not with this peer; empty unless there are at least two. */
     public Optional<String> fork() {
-        return counting(disagreements.all())
-                .findFirst()
-                .filter(disagreements::isConfirmed)
-                .map(entry -> disagreements.supporters(entry).stream()
-                                .map(MspId::name)
-                                .collect(Collectors.joining(" and "))
-                        + " agree with each other and differ from this peer " + entry.description());
+        return counting(disagreements.all()).findFirst().flatMap(disagreements::fork);
     }
 
     /** The outcome for each organisation of the channel. */

@@ -1,6 +1,7 @@
 package dev.grapevine.peer.agreement;
 
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +41,7 @@ public final class DisagreementFile {
 
     /** Reads the file in a channel's directory, and ignores it if it is damaged. Blocks, so it is not for the event loop. */
     public static DisagreementFile in(Path directory) {
-        DurableFile file = new DurableFile(directory.resolve("disagreements"));
+        DurableFile file = new DurableFile(LedgerFile.DISAGREEMENTS.in(directory));
         try {
             StoredDisagreements stored =
                     StoredDisagreements.parseFrom(file.read().orElse(new byte[0]));
@@ -52,6 +54,12 @@ public final class DisagreementFile {
             LOG.warn("Cannot read the stored disagreements: file={} reason={}", file, Printable.reason(e));
             return new DisagreementFile(file, List.of());
         }
+    }
+
+    /** Describes the fork that the stored entries show, for a ledger that is not open. */
+    public Optional<String> fork(MspId ownOrganisation) {
+        Disagreements stored = new Disagreements(ownOrganisation, written);
+        return written.stream().flatMap(entry -> stored.fork(entry).stream()).findFirst();
     }
 
     List<Disagreement> entries() {

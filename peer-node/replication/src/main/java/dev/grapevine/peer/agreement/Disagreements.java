@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +74,14 @@ final class Disagreements {
     /** Whether at least two other organisations have this result, which means that this peer has forked. */
     boolean isConfirmed(Disagreement entry) {
         return entry.hasKnownCause() && supporting(entry).limit(2).count() == 2;
+    }
+
+    /** Describes the fork that an entry shows; empty unless it is confirmed. */
+    Optional<String> fork(Disagreement entry) {
+        return Optional.of(entry)
+                .filter(this::isConfirmed)
+                .map(confirmed -> supporters(entry).stream().map(MspId::name).collect(Collectors.joining(" and "))
+                        + " agree with each other and differ from this peer " + entry.description());
     }
 
     /** The other organisations that have this result. The own organisation does not count, because it probably runs the same software. */

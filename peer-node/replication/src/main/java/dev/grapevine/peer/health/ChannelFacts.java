@@ -1,34 +1,54 @@
 package dev.grapevine.peer.health;
 
-import dev.grapevine.proto.ChannelId;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * The facts by which the health of a joined channel is judged.
+ * The facts that tell whether a joined channel gets and commits its blocks.
  *
  * @param halted why the channel commits nothing more; empty while it commits
- * @param fork which other organisations agree with each other and not with this peer; empty unless there are at least two
+ * @param stall how long the next block has waited for its commit, and what the committing thread is doing; empty unless that is too long
  * @param maintenance whether its ordering service is in maintenance mode
  * @param unserved whether it is behind, and no other peer serves its next block
- * @param stall how long the next block has waited for its commit, and what the committing thread is doing; empty unless that is too long
  * @param heapNeed which heap the channel's largest blocks need; empty if the present heap is enough
  */
-public record ChannelFacts(
-        ChannelId channel,
+record ChannelFacts(
         Optional<String> halted,
-        Optional<String> fork,
-        boolean maintenance,
-        ChannelProgress progress,
-        boolean unserved,
         Optional<String> stall,
+        boolean maintenance,
+        boolean unserved,
+        ChannelProgress progress,
         Optional<String> heapNeed) {
-    /** The facts of a channel whose blocks other peers serve, whose ledger works and whose heap is large enough. */
-    public ChannelFacts(
-            ChannelId channel,
-            Optional<String> halted,
-            Optional<String> fork,
-            boolean maintenance,
-            ChannelProgress progress) {
-        this(channel, halted, fork, maintenance, progress, false, Optional.empty(), Optional.empty());
+    /** Raises the first condition that holds and clears the others, because each one causes those after it. */
+    void reportTo(Conditions conditions) {
+        boolean isExplained = false;
+        for (Map.Entry<Condition, Optional<String>> finding : findings()) {
+            conditions.set(finding.getKey(), isExplained ? Optional.empty() : finding.getValue());
+            isExplained |= finding.getValue().isPresent();
+        }
+    }
+
+    private List<Map.Entry<Condition, Optional<String>>> findings() {
+        String height = "at height " + Long.toUnsignedString(progress.height());
+        String heights = height + " while other nodes are at " + Long.toUnsignedString(progress.known());
+        String noSource = "it is " + height + ", and the peers that are ahead have pruned the next block, have joined"
+                + " from a later snapshot, or do not respond";
+        String still = "it has had no block for " + progress.minutesStill() + " minutes " + heights
+                + heapNeed.map(need -> "; the next block may be too large: " + need)
+                        .orElse("");
+        return List.of(
+                Map.entry(Condition.HALTED, halted),
+                Map.entry(Condition.NOT_COMMITTING, stall),
+                Map.entry(Condition.MAINTENANCE, when(maintenance, "its ordering service is in maintenance mode")),
+                Map.entry(Condition.UNSERVED, when(unserved, noSource)),
+                Map.entry(Condition.STALLED, when(progress.standsStill(), still)),
+                Map.entry(Condition.FALLING_BEHIND, when(progress.fallsBehind(), heights)));
+    }
+
+    private static Optional<String> when(boolean holds, String detail) {
+        return holds ? Optional.of(detail) : Optional.empty();
     }
 }

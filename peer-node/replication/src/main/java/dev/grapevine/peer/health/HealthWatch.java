@@ -1,27 +1,30 @@
 package dev.grapevine.peer.health;
 
 import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Heights;
 import dev.grapevine.state.Lag;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
-/**
- * Looks at a peer every few seconds, since some of what is wrong shows only over time. On the loop.
- */
+/** Reports the conditions that replication detects. It looks every few seconds, since some of them show only over time. On the loop. */
 public final class HealthWatch {
     private final Scheduler loop;
     private final PeerNode node;
+    private final Function<ChannelId, Optional<Conditions>> conditions;
     private Map<ChannelId, ChannelProgress> progress = Map.of();
     private Map<ChannelId, CommitWait> waits = Map.of();
 
-    public HealthWatch(Scheduler loop, PeerNode node) {
+    /** @param conditions finds those of a channel's open ledger */
+    public HealthWatch(Scheduler loop, PeerNode node, Function<ChannelId, Optional<Conditions>> conditions) {
+        this.conditions = conditions;
         this.loop = loop;
         this.node = node;
     }
@@ -45,6 +48,7 @@ public final class HealthWatch {
         }
         progress = next;
         waits = nextWaits;
+        report();
     }
 
     private CommitWait waitOf(JoinedChannel channel) {
@@ -70,18 +74,24 @@ public final class HealthWatch {
         return Long.compareUnsigned(announced, channel.provenEnd()) > 0 ? announced : channel.provenEnd();
     }
 
-    /** The facts by which the health of the channels that run is judged. */
-    public List<ChannelFacts> facts() {
-        return node.channels().stream()
-                .map(channel -> new ChannelFacts(
-                        channel.id(),
+    /** Brings the conditions of all running channels up to date. */
+    public void report() {
+        node.channels().forEach(channel -> conditions.apply(channel.id()).ifPresent(of -> report(channel, of)));
+    }
+
+    private void report(JoinedChannel channel, Conditions to) {
+        to.set(Condition.FORKED, channel.agreement().fork());
+        to.set(
+                Condition.NO_ORDERER,
+                Optional.of("its leader does, but submissions through this peer would fail")
+                        .filter(detail -> channel.isCutOffFromOrderers()));
+        new ChannelFacts(
                         channel.haltReason(),
-                        channel.agreement().fork(),
-                        channel.settings().maintenance(),
-                        progress.getOrDefault(channel.id(), ChannelProgress.NONE),
-                        channel.lag() == Lag.UNSERVED,
                         stall(channel),
-                        channel.heapNeed()))
-                .toList();
+                        channel.settings().maintenance(),
+                        channel.lag() == Lag.UNSERVED,
+                        progress.getOrDefault(channel.id(), ChannelProgress.NONE),
+                        channel.heapNeed())
+                .reportTo(to);
     }
 }

@@ -5,6 +5,7 @@ import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.node.NotRunningException;
 import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.services.NotJoinedException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -24,7 +25,8 @@ final class AdminFailures {
     /** Whether a failure has a cause that an administrator can deal with, and so is no bug. */
     static boolean isExpected(Throwable cause) {
         return cause instanceof IllegalArgumentException
-                || cause instanceof IllegalStateException
+                || cause instanceof OperationRefusedException
+                || cause instanceof CancellationException
                 || cause instanceof IOException
                 || cause instanceof UncheckedIOException
                 || cause instanceof LedgerException;
@@ -58,7 +60,7 @@ final class AdminFailures {
                 || cause instanceof CancellationException) {
             return error(Status.UNAVAILABLE, cause);
         }
-        if (cause instanceof IllegalStateException) {
+        if (cause instanceof OperationRefusedException) {
             log.warn("An administrator's call failed: reason={}", Printable.reason(cause));
             return error(Status.FAILED_PRECONDITION, cause);
         }

@@ -132,14 +132,16 @@ public final class AdminService extends MemberAdmin {
         respond(client, name, channel -> statusFor(admitted.value().getCreator(), ours, channel));
     }
 
-    /** Only this peer's organisation sees the chaincodes and the comparisons, which name internal addresses. */
+    /** Only this peer's organisation sees the chaincodes, comparisons and conditions, which name internal addresses and paths. */
     private CompletableFuture<ChannelStatusResponse> statusFor(ByteString caller, boolean ours, ChannelId channel) {
         CompletableFuture<Boolean> seesCaller = peers.inChannel(channel)
                 .thenApply(visible -> visible.stream()
                         .anyMatch(peer -> peer.signed().getIdentity().equals(caller)));
         return admin.status(channel)
                 .thenApply(ChannelStatusResponse::toBuilder)
-                .thenApply(status -> ours ? status : status.clearChaincodes().clearAgreement())
+                .thenApply(status -> ours
+                        ? status
+                        : status.clearChaincodes().clearAgreement().clearConditions())
                 .thenCombine(
                         seesCaller, (status, sees) -> status.setSeesCaller(sees).build());
     }

@@ -4,6 +4,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
@@ -37,7 +38,7 @@ public final class LedgerOperations implements AutoCloseable {
          * Runs one operation and returns its result.
          *
          * @throws IllegalArgumentException if the request is wrong
-         * @throws IllegalStateException if the operation is impossible at present
+         * @throws OperationRefusedException if the operation is impossible at present
          */
         OperationReport run(LedgerOperation wanted, Progress progress) throws IOException;
     }
@@ -54,7 +55,7 @@ public final class LedgerOperations implements AutoCloseable {
             return CompletableFuture.failedFuture(
                     stopping
                             ? new CancellationException(STOPPING)
-                            : new IllegalStateException(
+                            : new OperationRefusedException(
                                     "another operation is running on this peer: " + running + "; try again later"));
         }
         running = wanted.getKindCase().name().toLowerCase(Locale.ROOT);
@@ -67,6 +68,11 @@ public final class LedgerOperations implements AutoCloseable {
             call.fail(e);
         }
         return call.outcome;
+    }
+
+    /** Runs work that may take long and needs no turn. */
+    CompletableFuture<Void> beside(Runnable work) {
+        return CompletableFuture.runAsync(work, control);
     }
 
     /** Begins a chain of futures with a value, or with a cancellation once the peer is stopping. */

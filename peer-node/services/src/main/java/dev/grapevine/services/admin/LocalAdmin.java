@@ -1,7 +1,6 @@
 package dev.grapevine.services.admin;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
@@ -13,6 +12,7 @@ import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ChannelReports;
 import dev.grapevine.services.Leadership;
@@ -49,20 +49,16 @@ public record LocalAdmin(
 
     @Override
     public CompletableFuture<Void> rebuild(ChannelId channel, long from) {
-        return onServices(channel, served -> {
-            served.ledger().rebuild(from);
-            return CompletableFuture.completedFuture(null);
-        });
+        return open(channel)
+                .thenCompose(served -> operations.beside(() -> served.ledger().rebuild(from)));
     }
 
     @Override
     public CompletableFuture<Path> snapshot(ChannelId channel) {
         return onServices(
                 channel,
-                served -> served.ledger()
-                        .snapshots()
-                        .takeNow(served::state)
-                        .whenCompleteAsync((directory, failure) -> {}, services));
+                served ->
+                        served.ledger().snapshots().takeNow().whenCompleteAsync((directory, failure) -> {}, services));
     }
 
     @Override
@@ -85,11 +81,7 @@ public record LocalAdmin(
     }
 
     private static SnapshotRequests snapshots(ServedChannel channel) {
-        Optional<String> obstacle = channel.ledger().obstacle();
-        if (obstacle.isPresent()) {
-            throw new NoStateException(
-                    "there is no world state of channel " + channel.id() + " to take a snapshot of: " + obstacle.get());
-        }
+        channel.ledger().requireOpen();
         return channel.ledger().snapshots();
     }
 
@@ -108,7 +100,7 @@ public record LocalAdmin(
         return open(channel)
                 .thenCompose(served -> reports.missingPrivateData(channel, reconcile, listed))
                 .thenApplyAsync(
-                        missing -> missing.orElseThrow(() -> new IllegalStateException(
+                        missing -> missing.orElseThrow(() -> new OperationRefusedException(
                                 "private data is disabled on this peer: peer.gossip.pvtData.enabled is false")),
                         services);
     }
@@ -146,6 +138,7 @@ public record LocalAdmin(
                 .setConfigSequence(channel.config().sequence())
                 .setValidatedHeight(channel.ledger().validatedHeight())
                 .setValidationObstacle(channel.ledger().obstacle().orElse(""));
+        channel.ledger().conditions().active().forEach(active -> status.addConditions(active.toMessage()));
         catchUp.ifPresent(progress -> status.setCatchUp(catchUp(progress)));
         channel.ledger()
                 .trusted()

@@ -16,6 +16,7 @@ import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.proto.admin.VerifyResult;
 import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.api.PublicApi;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,8 @@ import java.util.function.Function;
  *
  * <ul>
  *   <li>{@link IllegalArgumentException} if the request is wrong, for example because the channel is not joined;
- *   <li>{@link IllegalStateException} if the operation is impossible at present;
+ *   <li>{@link OperationRefusedException} if the operation is impossible at present, usually because of a condition that
+ *       {@link #status} lists;
  *   <li>{@link java.io.IOException}, {@link java.io.UncheckedIOException} or {@code LedgerException} if the disk fails;
  *   <li>{@link java.util.concurrent.TimeoutException} if the event loop is overloaded and does not respond;
  *   <li>{@link java.util.concurrent.CancellationException} if the peer is stopping or has stopped.
@@ -87,8 +89,9 @@ public sealed interface PeerAdmin permits LocalAdmin {
     }
 
     /**
-     * Starts to recompute a channel's validation codes, state and indexes from its blocks. The future completes when
-     * the rebuild is scheduled. The rebuild has ended when the validated height in {@link #status} equals the height.
+     * Starts to recompute a channel's validation codes, state and indexes from its blocks. The ledger is checked for
+     * damage first, and the future completes when the rebuild is scheduled. The rebuild has ended when the validated
+     * height in {@link #status} equals the height.
      *
      * @param from the first block that is validated again; earlier blocks keep their validation codes
      */
@@ -96,7 +99,7 @@ public sealed interface PeerAdmin permits LocalAdmin {
 
     /**
      * Takes a snapshot in Fabric's format at the last committed block, and returns its directory once it is written.
-     * This is refused during a rebuild.
+     * This is refused during a rebuild, and on a forked peer.
      */
     CompletableFuture<Path> snapshot(ChannelId channel);
 

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.chain;
 
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.api.PublicApi;
 
 /**
@@ -7,7 +8,7 @@ import dev.grapevine.proto.api.PublicApi;
  * the cause and may be shown to a client. A bug never causes this exception.
  */
 @PublicApi
-public class ReadRefusedException extends IllegalStateException {
+public class ReadRefusedException extends OperationRefusedException {
     private static final long serialVersionUID = 1;
 
     public ReadRefusedException(String message) {

@@ -1,0 +1,146 @@
+package dev.grapevine.ledger.lifecycle;
+
+import static dev.grapevine.ledger.lifecycle.Rule.KEEPS_OLDER;
+import static dev.grapevine.ledger.lifecycle.Rule.LATER;
+import static dev.grapevine.ledger.lifecycle.Rule.NO;
+import static dev.grapevine.ledger.lifecycle.Rule.YES;
+
+import java.util.Locale;
+
+/**
+ * Something that is wrong or unfinished in a channel. Several conditions can hold at once. Each has a row with one rule for each
+ * {@link Operation}, in the order ready, endorse, prune, rebuild, snapshot, backup and rollback.
+ */
+public enum Condition {
+    JOIN_FAILED(
+            "could not be joined",
+            new Row(NO, NO, NO, NO, NO, NO, NO),
+            "Fix that cause and join the channel again, or leave the channel."),
+    CLOSED(
+            "cannot be opened",
+            new Row(NO, NO, NO, NO, NO, NO, YES),
+            "Fix that cause; the peer retries every few seconds. Or leave the channel."),
+    /** A repair needs all blocks, a rebuild may stop at the damage, and a backup would displace a good one. */
+    DAMAGED(
+            "has a damaged ledger",
+            new Row(NO, YES, NO, NO, YES, NO, YES),
+            "Run 'grapevine ledger repair', and check the health of the disk."),
+    /** After a failed write, the files may lack blocks that the state in memory has. */
+    UNWRITABLE(
+            "cannot be written",
+            new Row(NO, YES, NO, NO, LATER, NO, YES),
+            "Fix that cause; the peer then resumes writing within seconds. A backup with --stopped needs no space on its disk."),
+    /** A rebuild needs all blocks, and a snapshot would pass the wrong state on. */
+    FORKED(
+            "has forked",
+            new Row(NO, YES, NO, YES, NO, KEEPS_OLDER, YES),
+            "Do not let clients use this peer, and report the difference as a bug. Run 'grapevine ledger rebuild'. If the"
+                    + " fork remains, run 'peer node unjoin' and join from another organisation's snapshot."),
+    VALIDATING(
+            "is being rebuilt",
+            new Row(LATER, LATER, LATER, YES, LATER, YES, YES),
+            "Wait until its blocks are validated."),
+    VALIDATION_STOPPED(
+            "is not validated",
+            new Row(NO, NO, NO, YES, NO, YES, YES),
+            "Fix that cause and run 'grapevine ledger rebuild'. If this peer only has to replicate the channel, list it"
+                    + " in peer.readiness.ignoreChannels."),
+    ROLLED_BACK(
+            "was rolled back",
+            new Row(NO, LATER, LATER, YES, LATER, YES, YES),
+            "Wait until the ordering service or another peer has sent the blocks. If they no longer exist, stop the peer"
+                    + " and delete the channel's file __preResetHeight."),
+    /** The ledger does not have the Go peer's private data yet, so its backup must not displace a complete one. */
+    IMPORTING(
+            "is importing private data",
+            new Row(LATER, YES, LATER, YES, YES, KEEPS_OLDER, YES),
+            "Wait until the import has ended."),
+    /** The search reads the old blocks. */
+    SCANNING(
+            "is being searched for missing private data",
+            new Row(YES, YES, LATER, YES, YES, YES, YES),
+            "Wait until the search has ended."),
+    LACKS_FIRST_BLOCKS(
+            "lacks its first blocks",
+            new Row(YES, YES, YES, NO, YES, YES, NO),
+            "To get a new state, run 'peer node unjoin' and join the channel again."),
+    EXCLUDED(
+            "excludes this peer in its configuration",
+            Row.UNREADY,
+            "Ask the channel's administrators to change the configuration, or leave the channel."),
+    HALTED(
+            "halted",
+            Row.UNREADY,
+            "Fix that cause. After a disk error the channel resumes within two minutes; otherwise restart this peer."
+                    + " Until then it serves its stored blocks."),
+    NOT_COMMITTING(
+            "has stopped committing",
+            Row.UNREADY,
+            "Check whether the disk responds and the CPU is free. A restart repeats the block, so take a thread dump"
+                    + " with jstack first, and report the bug if the thread stays in one place."),
+    MAINTENANCE(
+            "gets no new blocks",
+            Row.UNREADY,
+            "Wait until the ordering service leaves maintenance mode; this peer resumes automatically."),
+    UNSERVED(
+            "needs blocks that no peer serves",
+            Row.UNREADY,
+            "Wait while the height grows: this peer pulls the blocks from the ordering service, unless"
+                    + " peer.gossip.state.ordererFallback is false. Otherwise look for 'Cannot pull blocks' in the log, or"
+                    + " run 'peer node unjoin' and join from a recent snapshot."),
+    STALLED(
+            "is stalled",
+            Row.UNREADY,
+            "Check the log and gossip_rejected for refused or failed connections. Check addresses, TLS CAs and this"
+                    + " organisation's entry in the channel configuration."),
+    FALLING_BEHIND(
+            "is falling behind",
+            Row.UNREADY,
+            "Its disk, CPU or network is too slow for the channel's load. Provide more resources, or reduce its other load."),
+    NO_ORDERER(
+            "reaches no orderer",
+            new Row(LATER, YES, YES, YES, YES, YES, YES),
+            "Look for 'Cannot pull blocks' in the log. The peer retries with backoff.");
+
+    private record Row(Rule ready, Rule endorse, Rule prune, Rule rebuild, Rule snapshot, Rule backup, Rule rollback) {
+        /** The ledger is sound, but it gets no new blocks. */
+        static final Row UNREADY = new Row(NO, YES, YES, YES, YES, YES, YES);
+    }
+
+    private final String phrase;
+    private final Row row;
+    private final String remedy;
+
+    Condition(String phrase, Row row, String remedy) {
+        this.phrase = phrase;
+        this.row = row;
+        this.remedy = remedy;
+    }
+
+    public Rule rule(Operation operation) {
+        return switch (operation) {
+            case READY -> row.ready();
+            case ENDORSE -> row.endorse();
+            case PRUNE -> row.prune();
+            case REBUILD -> row.rebuild();
+            case SNAPSHOT -> row.snapshot();
+            case BACKUP -> row.backup();
+            case ROLLBACK -> row.rollback();
+        };
+    }
+
+    /** The name in metrics and reports. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The words that follow "channel NAME" in a message. */
+    public String phrase() {
+        return phrase;
+    }
+
+    /** Whole sentences that tell an operator what to do. */
+    public String remedy() {
+        return remedy;
+    }
+}
