@@ -137,7 +137,7 @@ public final class Exercise {
         pace.awaitTurn();
         ByteString file = ServicePackage.of(CHAINCODE, network.chaincodeConnection());
         String id = PackageId.of(CHAINCODE, file).text();
-        network.chaincode().registerAs(id);
+        network.registerChaincodeAs(id);
         boolean unused = new LifecycleClient(client, "").install(id, file);
         var definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
                 .setName(CHAINCODE)

@@ -3,6 +3,8 @@ package dev.grapevine.cli.warmup;
 import com.google.common.io.Closer;
 import com.google.common.net.InetAddresses;
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.script.Invocation;
+import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
@@ -43,6 +45,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.peer.Response;
 
 /**
  * A throw-away channel in this process. It has its own keys, threads, meters and signature caches. Its servers listen on the loopback interface,
@@ -61,10 +64,11 @@ final class ScratchNetwork {
     private final IssuedCertificate tlsAuthority;
     private final SigningIdentity secondEndorser;
     private final NodeResources resources;
-    private final ScriptedChaincode chaincode = new ScriptedChaincode();
+
     private final BlockFeed feed;
     private final String serverAddress;
     private final Block genesis;
+    private volatile String packageId = "";
 
     /** Starts the server that is both orderer and chaincode. The closer takes down everything that this network starts. */
     ScratchNetwork(Path directory, Closer closer, Exercise.Pace pace) throws IOException, InterruptedException {
@@ -115,10 +119,23 @@ final class ScratchNetwork {
                         .clientAuth(ClientAuth.REQUIRE)
                         .build())
                 .addService(feed)
-                .addService(chaincode)
+                .addService(ScriptedShim.service(
+                        peer -> new ScriptedShim(ScratchNetwork::transact).register(packageId, peer)))
                 .build();
         closer.register(server::shutdownNow);
         return server.start();
+    }
+
+    /** Reads a key of the transaction's own, and writes the input to it and a short value to another key. */
+    private static CompletableFuture<Response> transact(Invocation invocation) {
+        String key = invocation.call().getTxid();
+        ByteString text = ByteString.copyFromUtf8(key);
+        return invocation
+                .get(key)
+                .thenCompose(read ->
+                        invocation.put(Invocation.PUBLIC, key, invocation.call().getPayload()))
+                .thenCompose(written -> invocation.put(Invocation.PUBLIC, "of" + key, text))
+                .thenApply(written -> Invocation.success(text));
     }
 
     private static TlsCredentials credentials(IssuedCertificate certificate) {
@@ -188,8 +205,8 @@ final class ScratchNetwork {
                 .put("client_key", tls.keyPem().toStringUtf8()));
     }
 
-    ScriptedChaincode chaincode() {
-        return chaincode;
+    void registerChaincodeAs(String id) {
+        packageId = id;
     }
 
     BlockFeed feed() {

@@ -7,6 +7,7 @@ import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.Meters;
 import java.util.ArrayDeque;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.QueryStateNext;
@@ -71,11 +71,7 @@ final class RecordedConversation {
         if (stream == null || !stream.isOpen()) {
             stream = new ChaincodeStream(id, StreamSettings.of(protocol, Meters.NONE), new Wire(id.label()));
             streams.put(id.label(), stream);
-            stream.receive(ChaincodeMessage.newBuilder()
-                    .setType(ChaincodeMessage.Type.REGISTER)
-                    .setPayload(
-                            ChaincodeID.newBuilder().setName(id.text()).build().toByteString())
-                    .build());
+            stream.receive(ScriptedShim.registration(id.text()));
         }
         return stream.ready();
     }

@@ -26,6 +26,7 @@ import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.JoinedChannels;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.HandmadeChannel;
@@ -178,10 +179,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                         // There is no connection.
                     }
                 });
-        stream.receive(ChaincodeMessage.newBuilder()
-                .setType(ChaincodeMessage.Type.REGISTER)
-                .setPayload(ChaincodeID.newBuilder().setName(id.text()).build().toByteString())
-                .build());
+        stream.receive(ScriptedShim.registration(id.text()));
         said.clear();
         streams.put(id, stream);
         return stream;

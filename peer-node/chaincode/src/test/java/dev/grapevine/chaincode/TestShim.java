@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.chaincode.server.PeerConnection;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.TlsCredentials;
@@ -10,40 +11,28 @@ import dev.grapevine.proto.json.GoJson;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.hyperledger.fabric.protos.peer.ChaincodeID;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.ChaincodeSupportGrpc;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /** A chaincode in the test's JVM that dials a peer, registers, and answers every transaction with its id. */
-public final class TestShim implements StreamObserver<ChaincodeMessage>, AutoCloseable {
-    private final CompletableFuture<Status> ended = new CompletableFuture<>();
-    private final String id;
+public final class TestShim implements AutoCloseable {
     private final ManagedChannel channel;
-    private final StreamObserver<ChaincodeMessage> peer;
+    private final CompletableFuture<Status> ended;
 
     /** An empty certificate stands for none. */
     public TestShim(String id, Endpoint address, Optional<PeerConnection.Tls> tls) {
-        this.id = id;
+
         channel = ClientChannels.to(address, tls.map(TestShim::context).orElse(null))
                 .build();
-        synchronized (this) {
-            peer = ChaincodeSupportGrpc.newStub(channel).register(this);
-            peer.onNext(register(id));
-        }
-    }
-
-    public static ChaincodeMessage register(String id) {
-        return ChaincodeMessage.newBuilder()
-                .setType(ChaincodeMessage.Type.REGISTER)
-                .setPayload(ChaincodeID.newBuilder().setName(id).build().toByteString())
-                .build();
+        Response response = Response.newBuilder().setStatus(200).setMessage(id).build();
+        ScriptedShim shim = new ScriptedShim(call -> CompletableFuture.completedFuture(response));
+        ended = shim.ended().whenComplete((status, failure) -> close());
+        shim.register(id, ChaincodeSupportGrpc.newStub(channel).register(shim));
     }
 
     /** Dials as the file says that a builder's {@code run} is given. */
@@ -71,34 +60,6 @@ public final class TestShim implements StreamObserver<ChaincodeMessage>, AutoClo
     /** Waits until the peer has ended the call, and returns its reason. */
     public String end() {
         return ended.orTimeout(1, TimeUnit.MINUTES).join().toString();
-    }
-
-    @Override
-    public synchronized void onNext(ChaincodeMessage message) {
-        if (message.getType() == ChaincodeMessage.Type.TRANSACTION) {
-            peer.onNext(ChaincodeMessage.newBuilder()
-                    .setType(ChaincodeMessage.Type.COMPLETED)
-                    .setChannelId(message.getChannelId())
-                    .setTxid(message.getTxid())
-                    .setPayload(Response.newBuilder()
-                            .setStatus(200)
-                            .setMessage(id)
-                            .build()
-                            .toByteString())
-                    .build());
-        }
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-        ended.complete(Status.fromThrowable(failure));
-        close();
-    }
-
-    @Override
-    public void onCompleted() {
-        ended.complete(Status.OK);
-        close();
     }
 
     /** Disconnects as a killed process does. */

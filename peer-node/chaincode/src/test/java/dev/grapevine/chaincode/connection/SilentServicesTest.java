@@ -8,6 +8,7 @@ import dev.grapevine.chaincode.TestArchive;
 import dev.grapevine.chaincode.TestHost;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.launch.Launches;
+import dev.grapevine.chaincode.script.ScriptedShim;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -21,7 +22,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
-import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -92,11 +92,7 @@ class SilentServicesTest {
     @Test
     void aChaincodeThatAsksAndNeverReadsIsCutOff() throws IOException {
         Server server = serve(peer -> {
-            peer.onNext(ChaincodeMessage.newBuilder()
-                    .setType(ChaincodeMessage.Type.REGISTER)
-                    .setPayload(
-                            ChaincodeID.newBuilder().setName(id.text()).build().toByteString())
-                    .build());
+            peer.onNext(ScriptedShim.registration(id.text()));
             for (int count = 0; count < 200; count++) {
                 peer.onNext(ChaincodeMessage.newBuilder()
                         .setType(ChaincodeMessage.Type.GET_STATE)

@@ -12,6 +12,7 @@ import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.install.PackageFolder;
 import dev.grapevine.chaincode.launch.LaunchStatus.Phase;
+import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.RecordingMeters;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,11 +63,7 @@ class LaunchesTest {
         }
 
         void register() {
-            stream.receive(ChaincodeMessage.newBuilder()
-                    .setType(ChaincodeMessage.Type.REGISTER)
-                    .setPayload(
-                            ChaincodeID.newBuilder().setName(id.text()).build().toByteString())
-                    .build());
+            stream.receive(ScriptedShim.registration(id.text()));
             settle();
         }
 

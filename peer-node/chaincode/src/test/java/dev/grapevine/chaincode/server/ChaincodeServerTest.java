@@ -9,6 +9,7 @@ import dev.grapevine.chaincode.TestShim;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Pings;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.crypto.pem.Pem;
@@ -188,7 +189,7 @@ class ChaincodeServerTest {
                 CallOptions.DEFAULT);
         try {
             call.start(new ClientCall.Listener<>() {}, new Metadata());
-            call.sendMessage(TestShim.register(SHOP.text()).toByteString());
+            call.sendMessage(ScriptedShim.registration(SHOP.text()).toByteString());
             ChaincodeStream stream = launch.ready().join();
 
             call.sendMessage(ByteString.copyFromUtf8("no protobuf"));
@@ -227,7 +228,7 @@ class ChaincodeServerTest {
             ClientCall<ChaincodeMessage, ChaincodeMessage> call =
                     channel.newCall(ChaincodeSupportGrpc.getRegisterMethod(), CallOptions.DEFAULT);
             call.start(new ClientCall.Listener<>() {}, new Metadata());
-            call.sendMessage(TestShim.register(SHOP.text()));
+            call.sendMessage(ScriptedShim.registration(SHOP.text()));
             CompletableFuture<String> ended = launch.ready().join().ended().orTimeout(30, TimeUnit.SECONDS);
 
             // The only thread of the chaincode is busy, as in Node.js.
