@@ -10,6 +10,8 @@ import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;
@@ -61,6 +63,11 @@ public record TestOrganisation(OrganisationMaterial material, Path folder) {
     /** The member's folder, with {@code msp} and {@code tls}. */
     public Path folder(MemberMaterial peer) {
         return folder.resolve("peers").resolve(peer.name());
+    }
+
+    /** Returns the files of a peer or an orderer. */
+    public MemberFiles node(int number) {
+        return new Organisation(material.spec(), folder, List.of()).node(number);
     }
 
     public X509SigningIdentity identity(MemberMaterial member) {

@@ -3,6 +3,7 @@ package dev.grapevine.devnet;
 import com.google.common.base.Preconditions;
 import com.google.common.io.Closer;
 import dev.grapevine.chaincode.launch.Directories;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.contract.Contracts;
 import dev.grapevine.devnet.contract.RunningContract;
@@ -10,7 +11,6 @@ import dev.grapevine.devnet.layout.ClientFiles;
 import dev.grapevine.devnet.layout.Credentials;
 import dev.grapevine.devnet.layout.DataDirectory;
 import dev.grapevine.devnet.layout.Layout;
-import dev.grapevine.devnet.layout.Organisation;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.devnet.nodes.NodeSettings;
 import dev.grapevine.devnet.nodes.Nodes;
@@ -122,8 +122,8 @@ public final class DevNetwork implements AutoCloseable {
         Topology.requireKnown("user", name, layout.users(owner));
         return new DevUser(
                 owner.mspId().name(),
-                owner.certificate(name),
-                owner.key(name),
+                owner.user(name).certificate(),
+                owner.user(name).key(),
                 owner.endpoint().toString(),
                 owner.tlsCa());
     }

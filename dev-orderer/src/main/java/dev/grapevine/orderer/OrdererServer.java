@@ -4,9 +4,14 @@ import dev.grapevine.comm.grpc.Admission;
 import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsProvider;
+import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.server.ClientCertificates;
 import dev.grapevine.node.server.ListenFailure;
+import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.Verdict;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -15,10 +20,13 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.hyperledger.fabric.protos.common.Block;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +70,41 @@ public final class OrdererServer implements AutoCloseable {
     }
 
     /**
+     * Opens the orderer of a described network, and listens with its TLS certificate.
+     *
+     * @param data the directory of the chains
+     * @param clientRoots the CAs of the TLS certificates that clients must present; empty if clients need none
+     * @param channels the genesis blocks of channels to serve in addition to the stored ones
+     */
+    public static OrdererServer start(
+            MemberFiles self,
+            Path data,
+            Endpoint listen,
+            List<X509Certificate> clientRoots,
+            Collection<Block> channels,
+            NodeResources resources)
+            throws IOException {
+        SignatureProvider provider = SignatureProvider.fastest();
+        Verdict<X509SigningIdentity> identity = self.readIdentity(provider);
+        if (!identity.isAccepted()) {
+            throw new IOException("cannot use the identity in " + self.directory() + ": "
+                    + identity.rejection().detail());
+        }
+        TlsCredentials own = TlsCredentials.ofFiles(
+                self.tls().resolve("server.crt"), self.tls().resolve("server.key"));
+        DevelopmentOrderer orderer = DevelopmentOrderer.open(data, identity.value(), provider);
+        try {
+            for (Block genesis : channels) {
+                orderer.join(genesis);
+            }
+            return start(orderer, listen.toListen(), Optional.of(new Tls(own, clientRoots)), resources);
+        } catch (IOException | RuntimeException e) {
+            orderer.close();
+            throw e;
+        }
+    }
+
+    /**
      * Listens.
      *
      * @param address port 0 takes a free one
@@ -97,6 +140,10 @@ public final class OrdererServer implements AutoCloseable {
         } catch (IOException e) {
             throw ListenFailure.of(address, "--listen", e);
         }
+    }
+
+    public DevelopmentOrderer orderer() {
+        return orderer;
     }
 
     public int port() {

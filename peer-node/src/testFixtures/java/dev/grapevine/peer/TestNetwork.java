@@ -13,23 +13,20 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.metrics.PrometheusMeters;
-import dev.grapevine.orderer.DevelopmentOrderer;
 import dev.grapevine.orderer.OrdererServer;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -91,18 +88,12 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     private OrdererServer startOrderer(List<TestOrganisation> others) throws IOException {
-        MemberMaterial node = ordering.material().nodes().get(0);
         List<X509Certificate> clientRoots = new ArrayList<>(org1.tlsRoots());
         clientRoots.addAll(org2.tlsRoots());
         others.forEach(other -> clientRoots.addAll(other.tlsRoots()));
-        DevelopmentOrderer service = DevelopmentOrderer.open(
-                folder.resolve("orderer"), ordering.identity(node), SignatureProvider.fastest());
-        service.join(genesis);
+        Endpoint listen = new Endpoint("127.0.0.1", portOf(ordererAddress));
         return OrdererServer.start(
-                service,
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), portOf(ordererAddress)),
-                Optional.of(new OrdererServer.Tls(TestOrganisation.tls(node), clientRoots)),
-                resources);
+                ordering.node(0), folder.resolve("orderer"), listen, clientRoots, List.of(genesis), resources);
     }
 
     /** An address nobody listens on at the moment. */

@@ -10,10 +10,10 @@ import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.StateClient;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
-import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
-import dev.grapevine.crypto.generate.NetworkMaterial;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.compose.DefinedChaincode;
 import dev.grapevine.node.server.Ports;
@@ -43,9 +43,8 @@ final class DemoNetwork implements AutoCloseable {
     /** Each envelope becomes a block of its own. */
     private static final BatchLimits BATCH = new BatchLimits(1, BATCH_BYTES, BATCH_BYTES, Duration.ofMillis(200));
 
-    private final NetworkMaterial material;
+    private final NetworkDescription network;
     private final Path genesis;
-    private final int ordererPort;
     private final NodeProcess orderer;
     private final List<DemoPeer> peers = new ArrayList<>();
     private final List<NodeProcess> contracts = new CopyOnWriteArrayList<>();
@@ -53,27 +52,29 @@ final class DemoNetwork implements AutoCloseable {
     private final Thread onExit = new Thread(this::killAll, "demo cleanup");
 
     DemoNetwork(Path folder, int count, int peerHeapMebibytes) throws IOException {
-        this.material = new NetworkMaterial(folder.resolve("crypto"));
         this.genesis = folder.resolve(CHANNEL + ".block");
-        this.ordererPort = Ports.free();
         for (int number = 0; number < count; number++) {
             peers.add(new DemoPeer(folder.resolve("peer" + number), Ports.free(), Ports.free(), peerHeapMebibytes));
         }
-        Endpoint anchor = Endpoint.parse(peers.get(0).address()).value();
-        ChannelProfile channel =
-                material.generate(new ChannelId(CHANNEL), 1, count, "localhost:" + ordererPort, anchor);
-        Files.write(genesis, GenesisBlock.of(channel.withBatch(BATCH)).toByteArray());
+        this.network = NetworkDescription.local(folder.resolve("crypto"), 1, count)
+                .withOrderers(new Endpoint("localhost", Ports.free()))
+                .withAnchorPeers(1, peers.get(0).endpoint());
+        network.generate();
+        Files.write(
+                genesis,
+                GenesisBlock.of(network.profile(new ChannelId(CHANNEL)).withBatch(BATCH))
+                        .toByteArray());
         // Two peers to begin with, so that a restarted one finds the others whoever else is down.
         String bootstrap = peers.stream().limit(2).map(DemoPeer::address).collect(Collectors.joining(" "));
         for (int number = 0; number < count; number++) {
-            peers.get(number).configure(material.peer(1, number), bootstrap);
+            peers.get(number).configure(network.peer(1, number), bootstrap);
         }
         this.orderer = new NodeProcess("orderer", ordererCommand(folder), Map.of(), folder.resolve("orderer.log"));
         this.chaincode = new DefinedChaincode(
                 new ChannelId(CHANNEL),
                 CHAINCODE,
-                identity(material.user("User1")),
-                List.of(identity(material.peer(1, 0))));
+                identity(network.user(1, "User1")),
+                List.of(identity(network.peer(1, 0))));
         Runtime.getRuntime().addShutdownHook(onExit);
     }
 
@@ -91,16 +92,16 @@ final class DemoNetwork implements AutoCloseable {
     }
 
     private List<String> ordererCommand(Path folder) {
-        Path own = material.orderer();
+        MemberFiles own = network.orderer();
         return command(
                 "orderer",
                 "start",
-                "--listen=127.0.0.1:" + ordererPort,
+                "--listen=127.0.0.1:" + network.ordering().endpoint().port(),
                 "--dir=" + folder.resolve("orderer"),
-                "--msp-dir=" + own.resolve("msp"),
-                "--msp-id=" + NetworkMaterial.ORDERERS,
-                "--tls-cert=" + own.resolve("tls/server.crt"),
-                "--tls-key=" + own.resolve("tls/server.key"),
+                "--msp-dir=" + own.msp(),
+                "--msp-id=" + own.mspId(),
+                "--tls-cert=" + own.tls().resolve("server.crt"),
+                "--tls-key=" + own.tls().resolve("server.key"),
                 "--genesis=" + genesis);
     }
 
@@ -144,8 +145,8 @@ final class DemoNetwork implements AutoCloseable {
     List<String> administrator() {
         return List.of(
                 "--peer=" + peers.get(0).address(),
-                "--identity=" + material.user("Admin"),
-                "--msp-id=" + NetworkMaterial.mspId(1));
+                "--identity=" + network.user(1, "Admin").directory(),
+                "--msp-id=" + network.organisation(1).mspId());
     }
 
     /** The administrator's options as variables, for a shell to read. */
@@ -153,8 +154,8 @@ final class DemoNetwork implements AutoCloseable {
         return "export CORE_PEER_ADDRESS=%s CORE_PEER_LOCALMSPID=%s GRAPEVINE_IDENTITY='%s'%n"
                 .formatted(
                         peers.get(0).address(),
-                        NetworkMaterial.mspId(1),
-                        material.user("Admin").toString().replace("'", "'\\''"));
+                        network.organisation(1).mspId(),
+                        network.user(1, "Admin").directory().toString().replace("'", "'\\''"));
     }
 
     /** Has every peer join the channel, as an administrator would. */
@@ -183,9 +184,9 @@ final class DemoNetwork implements AutoCloseable {
     }
 
     private void submit(Stream<Envelope> transactions) {
-        TlsFiles tls = new TlsFiles(material.orderer().resolve("tls/ca.crt"), null, null);
-        try (Connection connection =
-                        Connection.open("localhost:" + ordererPort, identity(material.user("User1")), tls);
+        TlsFiles tls = new TlsFiles(network.orderer().tlsCa(), null, null);
+        try (Connection connection = Connection.open(
+                        network.ordering().endpoint().toString(), identity(network.user(1, "User1")), tls);
                 OrdererClient client = new OrdererClient(connection)) {
             transactions.forEachOrdered(client::submit);
             client.finish();
@@ -215,15 +216,15 @@ final class DemoNetwork implements AutoCloseable {
     }
 
     Connection connect(DemoPeer peer, String user) {
-        Path tls = material.user(user).resolve("tls");
+        Path tls = network.user(1, user).tls();
         return Connection.open(
                 peer.address(),
-                identity(material.user(user)),
+                identity(network.user(1, user)),
                 new TlsFiles(tls.resolve("ca.crt"), tls.resolve("client.crt"), tls.resolve("client.key")));
     }
 
-    private static X509SigningIdentity identity(Path member) {
-        return NetworkMaterial.identity(member, NetworkMaterial.mspId(1), SignatureProvider.bouncyCastle());
+    private static X509SigningIdentity identity(MemberFiles member) {
+        return member.readIdentity(SignatureProvider.bouncyCastle()).value();
     }
 
     private void killAll() {

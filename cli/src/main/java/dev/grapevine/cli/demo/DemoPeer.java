@@ -1,9 +1,11 @@
 package dev.grapevine.cli.demo;
 
-import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.devnet.runner.PeerSpec;
+import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,45 +32,29 @@ final class DemoPeer extends NodeProcess {
         this.operationsPort = operationsPort;
     }
 
-    /**
-     * Writes its configuration.
-     *
-     * @param material the folder with its keys and certificates
-     */
-    void configure(Path material, String bootstrap) throws IOException {
-        Files.createDirectories(folder);
-        Files.writeString(folder.resolve("core.yaml"), """
-            peer:
-              id: %1$s
-              networkId: demo
-              address: %2$s
-              listenAddress: 127.0.0.1:%3$d
-              localMspId: %4$s
-              mspConfigPath: %5$s/msp
-              fileSystemPath: %6$s/data
-              tls:
-                enabled: true
-                clientAuthRequired: true
-                cert: {file: %5$s/tls/server.crt}
-                key: {file: %5$s/tls/server.key}
-                rootcert: {file: %5$s/tls/ca.crt}
-                clientRootCAs: {files: [%5$s/tls/ca.crt]}
-              gossip:
-                bootstrap: %7$s
-                endpoint: %2$s
-                externalEndpoint: %2$s
-                useLeaderElection: true
-                orgLeader: false
-                state: {enabled: true}
-              deliveryclient: {reConnectBackoffThreshold: 5s}
-            operations: {listenAddress: 127.0.0.1:%8$d}
-            metrics: {provider: prometheus}
-            """.formatted(
-                name(), address(), port, NetworkMaterial.mspId(1), material, folder, bootstrap, operationsPort));
+    /** Writes its configuration. */
+    void configure(MemberFiles member, String bootstrap) throws IOException {
+        PeerSpec.of(member, endpoint(), folder.resolve("data"))
+                .with("peer.id", name())
+                .with("peer.networkId", "demo")
+                .with("peer.tls.clientAuthRequired", true)
+                .with("peer.tls.clientRootCAs.files", List.of(member.tlsCa().toString()))
+                .with("peer.gossip.bootstrap", bootstrap)
+                .with("peer.gossip.useLeaderElection", true)
+                .with("peer.gossip.orgLeader", false)
+                .with("peer.gossip.state.enabled", true)
+                .with("peer.deliveryclient.reConnectBackoffThreshold", "5s")
+                .with("operations.listenAddress", PeerSpec.LOOPBACK + ":" + operationsPort)
+                .with("metrics.provider", "prometheus")
+                .writeCoreYaml(folder);
+    }
+
+    Endpoint endpoint() {
+        return new Endpoint("localhost", port);
     }
 
     String address() {
-        return "localhost:" + port;
+        return endpoint().toString();
     }
 
     Optional<PeerStatus> status() {

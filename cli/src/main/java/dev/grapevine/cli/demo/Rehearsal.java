@@ -3,10 +3,10 @@ package dev.grapevine.cli.demo;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.warmup.Exercise;
-import dev.grapevine.crypto.generate.NetworkMaterial;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Starts a peer, has it join a channel, asks it, and runs blocks and proposals, so that the JVM can note which classes that takes: see {@code config/launch}. */
 final class Rehearsal {
@@ -23,15 +23,17 @@ final class Rehearsal {
         for (int tries = 0; tries < TRIES && !isJoined(network); tries++) {
             LockSupport.parkNanos(PERIOD_NANOS);
         }
-        String caller = "--identity=" + new NetworkMaterial(folder.resolve("crypto")).user("Admin");
-        String peer = "--peer=" + network.peers().get(0).address();
-        String organisation = "--msp-id=" + NetworkMaterial.mspId(1);
-        int failures = Grapevine.run("channel", "info", "-c", DemoNetwork.CHANNEL, peer, caller, organisation)
-                + Grapevine.run("peers", "-c", DemoNetwork.CHANNEL, peer, caller, organisation)
+        int failures = administer(network, "channel", "info", "-c", DemoNetwork.CHANNEL)
+                + administer(network, "peers", "-c", DemoNetwork.CHANNEL)
                 + Grapevine.run("node", "start", "--help")
                 + Grapevine.run("--help");
         Exercise.rehearse(folder);
         System.exit(failures);
+    }
+
+    private static int administer(DemoNetwork network, String... words) {
+        return Grapevine.run(Stream.concat(Stream.of(words), network.administrator().stream())
+                .toArray(String[]::new));
     }
 
     private static boolean isJoined(DemoNetwork network) {

@@ -5,7 +5,7 @@ import com.google.common.io.Resources;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.grapevine.devnet.DevNetwork;
-import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.node.operations.Reply;
 import dev.grapevine.proto.Printable;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
@@ -41,9 +41,9 @@ final class LedgerPage implements AutoCloseable {
     static LedgerPage start(DevNetwork network, int port) throws IOException {
         HttpServer server = HttpServer.create();
         try {
-            server.bind(Organisation.onLoopback(port), 0);
+            server.bind(Layout.onLoopback(port), 0);
         } catch (BindException taken) {
-            server.bind(Organisation.onLoopback(0), 0);
+            server.bind(Layout.onLoopback(0), 0);
         }
         return new LedgerPage(network, server);
     }

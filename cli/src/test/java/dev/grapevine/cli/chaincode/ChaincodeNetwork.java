@@ -8,23 +8,20 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.crypto.generate.GenesisBlock;
-import dev.grapevine.crypto.generate.NetworkMaterial;
-import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.devnet.runner.InProcessNetwork;
+import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.server.Ports;
-import dev.grapevine.orderer.DevelopmentOrderer;
-import dev.grapevine.orderer.OrdererServer;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.ChaincodeSettings;
@@ -36,14 +33,12 @@ import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -73,7 +68,7 @@ final class ChaincodeNetwork implements AutoCloseable {
     private static final ChaincodeSettings STRICT_CHAINCODES =
             new ChaincodeSettings(Duration.ofSeconds(3), Duration.ofMinutes(1), 100_000, 0, 1, true);
 
-    final NetworkMaterial material;
+    final NetworkDescription material;
     final Peer org1;
     final Peer strict;
     final Peer org2;
@@ -82,7 +77,7 @@ final class ChaincodeNetwork implements AutoCloseable {
     private final StateDatabase database;
     private final LaunchSettings launch;
     private final NodeResources resources = NodeResources.create(2, 2);
-    private final OrdererServer orderer;
+    private final InProcessNetwork nodes;
 
     ChaincodeNetwork(Path folder) throws IOException {
         this(folder, StateDatabase.LEVELDB);
@@ -96,32 +91,16 @@ final class ChaincodeNetwork implements AutoCloseable {
         this.launch = launch;
         this.database = database;
         this.folder = folder;
-        material = new NetworkMaterial(folder.resolve("crypto"));
-
         org1 = new Peer(1, 0, ServiceSettings.defaults());
         org2 = new Peer(2, 0, settings(ORG2_CONCURRENCY, ChaincodeSettings.defaults()));
         strict = new Peer(1, 1, settings(ServiceSettings.defaults().endorserConcurrency(), STRICT_CHAINCODES));
-        int port = Ports.free();
-        Block genesis = GenesisBlock.of(material.generate(
-                        CHANNEL,
-                        2,
-                        2,
-                        "localhost:" + port,
-                        Endpoint.parse(org1.address).value())
-                .withBatch(new BatchLimits(1, 10 << 20, 2 << 20, Duration.ofSeconds(1))));
-        DevelopmentOrderer service = DevelopmentOrderer.open(
-                folder.resolve("orderer"),
-                NetworkMaterial.identity(material.orderer(), NetworkMaterial.ORDERERS, SignatureProvider.fastest()),
-                SignatureProvider.fastest());
-        service.join(genesis);
-        TlsCredentials tls = TlsCredentials.ofPem(
-                Input.read(material.orderer().resolve("tls/server.crt")),
-                Input.read(material.orderer().resolve("tls/server.key")));
-        orderer = OrdererServer.start(
-                service,
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                Optional.of(new OrdererServer.Tls(tls, List.of())),
-                resources);
+        material = NetworkDescription.local(folder.resolve("crypto"), 2, 2)
+                .withOrderers(new Endpoint("localhost", Ports.free()))
+                .withAnchorPeers(1, org1.endpoint);
+        material.generate();
+        Block genesis = GenesisBlock.of(
+                material.profile(CHANNEL).withBatch(new BatchLimits(1, 10 << 20, 2 << 20, Duration.ofSeconds(1))));
+        nodes = new InProcessNetwork(material, folder, List.of(genesis), resources);
         for (Peer peer : peers()) {
             peer.start();
             peer.running.join(genesis).join().value();
@@ -208,13 +187,16 @@ final class ChaincodeNetwork implements AutoCloseable {
 
     @Override
     public void close() {
-        peers().forEach(peer -> peer.running.close());
-        orderer.close();
-        resources.close();
+        try (resources) {
+            nodes.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     final class Peer {
-        final String address = "localhost:" + Ports.free();
+        final Endpoint endpoint = new Endpoint("localhost", Ports.free());
+        final String address = endpoint.toString();
         final PrometheusMeters meters = new PrometheusMeters();
         GossipPeer running;
         PrivateDataConfig privateData = PrivateDataConfig.defaults();
@@ -228,8 +210,12 @@ final class ChaincodeNetwork implements AutoCloseable {
             this.services = services;
         }
 
-        Path files() {
+        MemberFiles member() {
             return material.peer(organisation, number);
+        }
+
+        Path files() {
+            return member().directory();
         }
 
         Path storage() {
@@ -237,22 +223,16 @@ final class ChaincodeNetwork implements AutoCloseable {
         }
 
         void start() {
-            PeerOptions embedded = PeerOptions.embedded(
-                            files().resolve("msp"), NetworkMaterial.mspId(organisation), address, storage())
-                    .withTls(files().resolve("tls"));
-            PeerSettings settings = embedded.settings()
-                    .withDiscovery(embedded.settings()
-                            .discovery()
-                            .withExternalEndpoint(address)
-                            .withBootstrap(organisation == 1 ? org1.address : address))
-                    .withElection(ElectionConfig.defaults().leading())
-                    .withPrivateData(privateData);
+            PeerOptions embedded = PeerSpec.of(member(), endpoint, storage())
+                    .with("peer.gossip.bootstrap", organisation == 1 ? org1.address : address)
+                    .options();
+            PeerSettings settings = embedded.settings().withPrivateData(privateData);
             running = GossipPeer.create(
                     new PeerOptions(embedded.nodeOptions(), settings, services.withStateDatabase(database))
                             .withLaunch(launch),
                     resources,
                     meters);
-            running.start().join();
+            nodes.start(running).join();
         }
 
         long height() {
@@ -270,7 +250,7 @@ final class ChaincodeNetwork implements AutoCloseable {
 
         /** Runs {@code grapevine chaincode} at this peer as the administrator of its organisation. */
         CommandRun run(String command, String... arguments) {
-            return runAs(material.user(organisation, "Admin"), command, arguments);
+            return runAs(material.user(organisation, "Admin").directory(), command, arguments);
         }
 
         CommandRun runAs(Path caller, String command, String... arguments) {
@@ -282,17 +262,13 @@ final class ChaincodeNetwork implements AutoCloseable {
         }
 
         CommandRun command(List<String> command, String... arguments) {
-            return commandAs(material.user(organisation, "Admin"), command, arguments);
+            return commandAs(material.user(organisation, "Admin").directory(), command, arguments);
         }
 
         private CommandRun commandAs(Path caller, List<String> command, String... arguments) {
             List<String> words = new ArrayList<>(command);
             words.addAll(List.of(
-                    "-c",
-                    CHANNEL.name(),
-                    "--peer=" + address,
-                    "--identity=" + caller,
-                    "--msp-id=" + NetworkMaterial.mspId(organisation)));
+                    "-c", CHANNEL.name(), "--peer=" + address, "--identity=" + caller, "--msp-id=" + member().mspId()));
             words.addAll(List.of(arguments));
             return CommandRun.of(words.toArray(String[]::new));
         }
@@ -319,10 +295,7 @@ final class ChaincodeNetwork implements AutoCloseable {
         }
 
         SigningIdentity admin() {
-            return NetworkMaterial.identity(
-                    material.user(organisation, "Admin"),
-                    NetworkMaterial.mspId(organisation),
-                    SignatureProvider.fastest());
+            return material.user(organisation, "Admin").identity();
         }
 
         /** Gives a proposal to the endorser itself, as Fabric's {@code peer} command and other gateways do. */

@@ -456,7 +456,7 @@ class ChaincodeOnPeersTest {
                 .contains("TLS with localhost:" + port + " fails");
         assertThat(callSecure(server, "--no-chaincode-tls").getMessage())
                 .contains("no chaincode answers at localhost:" + port + " without TLS");
-        Path user = network.material.user("User1").resolve("tls");
+        Path user = network.material.user(1, "User1").tls();
         TlsServerCredentials.Builder nameless = TlsServerCredentials.newBuilder()
                 .keyManager(
                         user.resolve("client.crt").toFile(),

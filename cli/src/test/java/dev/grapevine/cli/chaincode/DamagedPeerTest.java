@@ -5,7 +5,6 @@ import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.crypto.generate.NetworkMaterial;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.node.server.Ports;
 import java.io.IOException;
@@ -82,8 +81,8 @@ class DamagedPeerTest {
                 "-c",
                 CHANNEL.name(),
                 "--peer=" + peer.address,
-                "--identity=" + network.material.user(1, "Admin"),
-                "--msp-id=" + NetworkMaterial.mspId(1)));
+                "--identity=" + network.material.user(1, "Admin").directory(),
+                "--msp-id=" + peer.member().mspId()));
         return CommandRun.of(all.toArray(String[]::new));
     }
 

@@ -14,8 +14,7 @@ import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.crypto.generate.NetworkMaterial;
-import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RecordedNetwork;
@@ -70,10 +69,9 @@ class LargePackageTest {
     }
 
     private SigningIdentity admin() {
-        return NetworkMaterial.identity(
-                folder.resolve("crypto/peerOrganizations/org1.lab/users/Admin@org1.lab"),
-                new MspId("Org1MSP"),
-                SignatureProvider.fastest());
+        return new MemberFiles(
+                        new MspId("Org1MSP"), folder.resolve("crypto/peerOrganizations/org1.lab/users/Admin@org1.lab"))
+                .identity();
     }
 
     private NodeProcess peer(String address, Path log) throws IOException {

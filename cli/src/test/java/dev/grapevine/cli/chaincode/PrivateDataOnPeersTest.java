@@ -9,8 +9,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.crypto.generate.NetworkMaterial;
-import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.ledger.access.LatePrivateData;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
@@ -113,17 +112,17 @@ class PrivateDataOnPeersTest {
 
     /** Runs a command at a peer, as the administrator of an organisation. */
     private static CommandRun run(int organisation, ChaincodeNetwork.Peer peer, String... words) {
-        Path admin = network.material.user(organisation, "Admin");
+        MemberFiles admin = network.material.user(organisation, "Admin");
         return CommandRun.of(Stream.concat(
                         Stream.of(words),
                         Stream.of(
                                 "-c",
                                 CHANNEL.name(),
                                 "--peer=" + peer.address,
-                                "--msp-dir=" + admin.resolve("msp"),
-                                "--tls-cert=" + admin.resolve("tls/client.crt"),
-                                "--tls-key=" + admin.resolve("tls/client.key"),
-                                "--msp-id=" + NetworkMaterial.mspId(organisation),
+                                "--msp-dir=" + admin.msp(),
+                                "--tls-cert=" + admin.tls().resolve("client.crt"),
+                                "--tls-key=" + admin.tls().resolve("client.key"),
+                                "--msp-id=" + admin.mspId(),
                                 "--tls-ca=" + peer.files().resolve("tls/ca.crt")))
                 .toArray(String[]::new));
     }
@@ -271,8 +270,7 @@ class PrivateDataOnPeersTest {
                 endorser.admin(),
                 ByteString.copyFromUtf8("a nonce"),
                 ChaincodeChanges.together(ChaincodeChanges.of("vault").writePrivate("ours", set)));
-        Envelope transaction = draft.endorsedBy(List.of(
-                NetworkMaterial.identity(endorser.files(), NetworkMaterial.mspId(1), SignatureProvider.fastest())));
+        Envelope transaction = draft.endorsedBy(List.of(endorser.member().identity()));
         try (Connection connection = endorser.connect()) {
             SubmitResponse unused = GatewayGrpc.newBlockingStub(connection.channel())
                     .submit(SubmitRequest.newBuilder()

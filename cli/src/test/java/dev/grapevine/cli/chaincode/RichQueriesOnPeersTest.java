@@ -10,7 +10,7 @@ import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.LifecycleClient;
-import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
 import dev.grapevine.ledger.access.QueryPage;
@@ -85,7 +85,7 @@ class RichQueriesOnPeersTest {
     }
 
     private static CommandRun query(int organisation, String... words) {
-        Path admin = network.material.user(organisation, "Admin");
+        MemberFiles admin = network.material.user(organisation, "Admin");
         Stream<String> call = Stream.of(
                 "ledger",
                 "query",
@@ -94,10 +94,10 @@ class RichQueriesOnPeersTest {
                 "-n",
                 "shop",
                 "--peer=" + network.org1.address,
-                "--msp-dir=" + admin.resolve("msp"),
-                "--tls-cert=" + admin.resolve("tls/client.crt"),
-                "--tls-key=" + admin.resolve("tls/client.key"),
-                "--msp-id=" + NetworkMaterial.mspId(organisation),
+                "--msp-dir=" + admin.msp(),
+                "--tls-cert=" + admin.tls().resolve("client.crt"),
+                "--tls-key=" + admin.tls().resolve("client.key"),
+                "--msp-id=" + admin.mspId(),
                 "--tls-ca=" + network.org1.files().resolve("tls/ca.crt"));
         return CommandRun.of(Stream.concat(call, Stream.of(words)).toArray(String[]::new));
     }

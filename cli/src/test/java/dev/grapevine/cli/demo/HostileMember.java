@@ -6,14 +6,15 @@ import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsTrust;
-import dev.grapevine.crypto.generate.NetworkMaterial;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.data.Scope;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.MalformedMessageException;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.compression.CompressedFrame;
@@ -102,7 +103,9 @@ final class HostileMember {
     }
 
     static X509SigningIdentity identity(Path owner) {
-        return NetworkMaterial.identity(owner, NetworkMaterial.mspId(1), SignatureProvider.bouncyCastle());
+        return new MemberFiles(new MspId("Org1MSP"), owner)
+                .readIdentity(SignatureProvider.bouncyCastle())
+                .value();
     }
 
     void visit(String peer) {

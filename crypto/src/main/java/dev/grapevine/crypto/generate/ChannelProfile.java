@@ -64,6 +64,10 @@ public record ChannelProfile(
         return new ChannelProfile(channel, application, orderers, consensusType, consensusMetadata, other, createdAt);
     }
 
+    public ChannelProfile withConsensusMetadata(ByteString other) {
+        return new ChannelProfile(channel, application, orderers, consensusType, other, batch, createdAt);
+    }
+
     /**
      * An organisation of the channel.
      *

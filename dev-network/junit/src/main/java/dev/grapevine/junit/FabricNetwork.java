@@ -1,9 +1,9 @@
 package dev.grapevine.junit;
 
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
-import dev.grapevine.devnet.layout.Organisation;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.util.HashSet;

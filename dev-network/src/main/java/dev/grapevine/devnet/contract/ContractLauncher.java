@@ -6,7 +6,7 @@ import dev.grapevine.chaincode.launch.Build;
 import dev.grapevine.chaincode.launch.Instance;
 import dev.grapevine.chaincode.launch.LaunchException;
 import dev.grapevine.chaincode.launch.Launcher;
-import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.crypto.network.Organisation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

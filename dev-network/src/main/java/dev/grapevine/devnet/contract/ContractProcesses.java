@@ -1,7 +1,7 @@
 package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
-import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.support.Outcomes;
 import java.io.IOException;
 import java.time.Duration;

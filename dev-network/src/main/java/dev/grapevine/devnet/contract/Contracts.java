@@ -9,7 +9,7 @@ import dev.grapevine.chaincode.server.ServerSettings;
 import dev.grapevine.devnet.build.SourceFiles;
 import dev.grapevine.devnet.layout.DataDirectory;
 import dev.grapevine.devnet.layout.Layout;
-import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
@@ -51,8 +51,8 @@ public final class Contracts implements Closeable {
             NodeResources resources,
             Duration longestPause,
             Consumer<String> output) {
-        ServerSettings address = new ServerSettings(
-                Organisation.LOOPBACK, Organisation.LOOPBACK + ":" + layout.chaincodePort(), "", false);
+        ServerSettings address =
+                new ServerSettings(PeerSpec.LOOPBACK, PeerSpec.LOOPBACK + ":" + layout.chaincodePort(), "", false);
         StreamSettings streams = StreamSettings.of(Protocol.V3, Meters.NONE).withPings(Pings.outlasting(longestPause));
         ChaincodeServer server =
                 new ChaincodeServer(address, "", false, resources.netty(), resources.control(), streams);

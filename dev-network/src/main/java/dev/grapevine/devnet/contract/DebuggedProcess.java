@@ -4,7 +4,7 @@ import com.google.common.base.Joiner;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.server.Registration;
-import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.crypto.network.Organisation;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,11 +1,11 @@
 package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.build.JavaToolchain;
 import dev.grapevine.devnet.build.SourceFiles;
 import dev.grapevine.devnet.build.Toolchain;
 import dev.grapevine.devnet.build.Workspace;
-import dev.grapevine.devnet.layout.Organisation;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;

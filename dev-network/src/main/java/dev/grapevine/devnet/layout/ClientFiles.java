@@ -2,6 +2,7 @@ package dev.grapevine.devnet.layout;
 
 import com.google.common.collect.ImmutableMap;
 import dev.grapevine.chaincode.launch.JsonText;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ public record ClientFiles(Layout layout, Organisation organisation) {
         variables.put("CORE_PEER_ADDRESS", organisation.endpoint());
         variables.put("CORE_PEER_LOCALMSPID", organisation.mspId());
         variables.put(
-                "CORE_PEER_MSPCONFIGPATH", organisation.user(Organisation.ADMIN).resolve("msp"));
+                "CORE_PEER_MSPCONFIGPATH", organisation.user(Organisation.ADMIN).msp());
         variables.put("CORE_PEER_TLS_ENABLED", true);
         variables.put("CORE_PEER_TLS_ROOTCERT_FILE", organisation.tlsCa());
         variables.put("ORDERER_CA", layout.orderer().tlsCa());
@@ -43,18 +44,20 @@ public record ClientFiles(Layout layout, Organisation organisation) {
         // Fabric's sample applications read these variables.
         variables.put("MSP_ID", organisation.mspId());
         variables.put("PEER_ENDPOINT", organisation.endpoint());
-        variables.put("PEER_HOST_ALIAS", organisation.host());
+        variables.put("PEER_HOST_ALIAS", organisation.node(0).name());
         variables.put("CRYPTO_PATH", organisation.directory());
         variables.put(
-                "CERT_DIRECTORY_PATH", organisation.user(Organisation.USER).resolve("msp/signcerts"));
-        variables.put("KEY_DIRECTORY_PATH", organisation.user(Organisation.USER).resolve("msp/keystore"));
+                "CERT_DIRECTORY_PATH",
+                organisation.user(Organisation.USER).certificate().getParent());
+        variables.put(
+                "KEY_DIRECTORY_PATH", organisation.user(Organisation.USER).key().getParent());
         variables.put("TLS_CERT_PATH", organisation.tlsCa());
         return variables;
     }
 
     /** No CA runs. The profile names one because applications on the older SDKs look it up even if their wallet is filled. */
     private Map<String, Object> profile() throws IOException {
-        String host = organisation.host();
+        String host = organisation.node(0).name();
         String caHost = organisation.spec().authorityName();
         String lowerName = organisation.name().toLowerCase(Locale.ROOT);
         Map<String, Object> members = ImmutableMap.of(
@@ -69,7 +72,7 @@ public record ClientFiles(Layout layout, Organisation organisation) {
                 "tlsCACerts", Map.of("pem", Files.readString(organisation.tlsCa())),
                 "grpcOptions", ImmutableMap.of("ssl-target-name-override", host, "hostnameOverride", host));
         Map<String, Object> ca = ImmutableMap.of(
-                "url", "https://localhost:" + (organisation.port() + CA_DISTANCE),
+                "url", "https://localhost:" + (organisation.endpoint().port() + CA_DISTANCE),
                 "caName", "ca-" + lowerName,
                 "tlsCACerts", Map.of("pem", List.of(Files.readString(organisation.ca()))));
         return ImmutableMap.of(
@@ -86,8 +89,8 @@ public record ClientFiles(Layout layout, Organisation organisation) {
         PrivateFiles.createFolder(wallet);
         for (String user : layout.users(organisation)) {
             Map<String, String> credentials = Map.of(
-                    "certificate", Files.readString(organisation.certificate(user)),
-                    "privateKey", Files.readString(organisation.key(user)));
+                    "certificate", Files.readString(organisation.user(user).certificate()),
+                    "privateKey", Files.readString(organisation.user(user).key()));
             Files.write(
                     wallet.resolve((user.equals(Organisation.ADMIN) ? "admin" : user) + ".id"),
                     JsonText.of(Map.of(

@@ -2,13 +2,11 @@ package dev.grapevine.devnet.layout;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.launch.JsonText;
-import dev.grapevine.crypto.generate.OrganisationMaterial;
-import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.Organisation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -43,9 +41,8 @@ public record Credentials(Layout layout, DataDirectory data) {
     }
 
     private void create(Organisation organisation) throws IOException {
-        Path draft = OrganisationMaterial.generate(
-                        organisation.spec(), Validity.startingNow(Instant.now()), new SecureRandom())
-                .writeInto(data.newScratchPath());
+        Path draft = data.newScratchPath();
+        organisation.generateInto(draft);
         Files.createFile(draft.resolve(MARK));
         Files.createDirectories(organisation.directory().getParent());
         Files.move(draft, organisation.directory());
@@ -58,18 +55,13 @@ public record Credentials(Layout layout, DataDirectory data) {
                 new HashMap<>(Map.of("hf.EnrollmentID", user.name(), "hf.Type", "client", "hf.Affiliation", ""));
         attributes.putAll(user.attributes());
         byte[] wanted = JsonText.of(Map.of("attrs", attributes));
-        Path issued = organisation.user(user.name()).resolve("attributes.json");
+        MemberFiles client = organisation.user(user.name());
+        Path issued = client.directory().resolve("attributes.json");
         if (!Files.exists(issued) || !Arrays.equals(Files.readAllBytes(issued), wanted)) {
             Files.deleteIfExists(issued);
-            OrganisationMaterial.readAuthorities(
-                            organisation.spec(),
-                            organisation.directory(),
-                            Validity.startingNow(Instant.now()),
-                            new SecureRandom())
-                    .writeClient(
-                            organisation.directory(),
-                            organisation.commonName(user.name()),
-                            ByteString.copyFrom(wanted));
+            organisation
+                    .readAuthorities()
+                    .writeClient(organisation.directory(), client.name(), ByteString.copyFrom(wanted));
             Files.write(issued, wanted);
         }
     }

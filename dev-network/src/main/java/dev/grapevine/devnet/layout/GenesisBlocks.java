@@ -2,10 +2,9 @@ package dev.grapevine.devnet.layout;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
-import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
-import dev.grapevine.crypto.msp.MspDirectory;
-import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
@@ -16,12 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.StringJoiner;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 
 /** Creates the genesis block of each channel once, and refuses later settings that contradict it. */
 public record GenesisBlocks(Layout layout, Path directory, StateDatabase database) {
@@ -59,24 +54,12 @@ public record GenesisBlocks(Layout layout, Path directory, StateDatabase databas
 
     private static String settingsOf(Organisation organisation) throws IOException {
         ByteString ca = Sha256.of(ByteString.copyFrom(Files.readAllBytes(organisation.ca())));
-        return organisation + " (port " + organisation.port() + ", CA " + Hex.of(ca.substring(0, FINGERPRINT_BYTES))
-                + ")";
+        return organisation + " (port " + organisation.endpoint().port() + ", CA "
+                + Hex.of(ca.substring(0, FINGERPRINT_BYTES)) + ")";
     }
 
     private Block create(ChannelId channel) throws IOException {
-        List<ChannelProfile.Organisation> members = new ArrayList<>();
-        for (Organisation member : layout.members(channel)) {
-            members.add(ChannelProfile.Organisation.ofPeers(member.mspId().name(), msp(member), member.endpoint()));
-        }
-        ChannelProfile.Organisation ordering = ChannelProfile.Organisation.ofOrderers(
-                "OrdererOrg", msp(layout.orderer()), layout.orderer().endpoint().toString());
-        return GenesisBlock.of(ChannelProfile.of(channel, members, List.of(ordering), Instant.now())
-                .withBatch(BATCH));
-    }
-
-    private static FabricMSPConfig msp(Organisation organisation) throws IOException {
-        return Outcomes.accepted(
-                MspDirectory.read(organisation.directory().resolve("msp"), organisation.mspId()),
-                "cannot read the MSP of " + organisation);
+        NetworkDescription members = new NetworkDescription(layout.orderer(), layout.members(channel));
+        return GenesisBlock.of(members.profile(channel).withBatch(BATCH));
     }
 }

@@ -1,9 +1,17 @@
 package dev.grapevine.devnet.layout;
 
 import com.google.common.base.Preconditions;
+import dev.grapevine.crypto.generate.NodeSpec;
+import dev.grapevine.crypto.generate.OrganisationSpec;
+import dev.grapevine.crypto.generate.OrganisationSpec.Kind;
+import dev.grapevine.crypto.generate.SubjectTemplate;
+import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.server.ListenFailure;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -19,8 +27,7 @@ import java.util.stream.Stream;
  *
  * @param chaincodePort the port that contracts dial; 0 takes a free one
  */
-public record Layout(
-        Topology topology, Path root, Organisation orderer, List<Organisation> organisations, int chaincodePort) {
+public record Layout(Topology topology, Path root, NetworkDescription network, int chaincodePort) {
     /** In {@code test-network}, the orderer has 7050, and the peers have 7051, 9051 and 11051. */
     private static final int PEER_DISTANCE = 2000;
 
@@ -39,18 +46,41 @@ public record Layout(
         List<Organisation> organisations = new ArrayList<>();
         for (String name : topology.organisations()) {
             int peerPort = port == 0 ? Ports.free() : port + 1 + PEER_DISTANCE * organisations.size();
-            organisations.add(Organisation.ofPeer(name, peerPort, base));
+            String domain = name.toLowerCase(Locale.ROOT) + ".example.com";
+            organisations.add(describe(Kind.PEERS, name, domain, peerPort, base));
         }
-        Organisation orderer = Organisation.ofOrderer(port == 0 ? Ports.free() : port, base);
-        return new Layout(topology, root, orderer, List.copyOf(organisations), port == 0 ? 0 : port + 2);
+        Organisation orderer = describe(Kind.ORDERERS, "Orderer", "example.com", port == 0 ? Ports.free() : port, base);
+        return new Layout(topology, root, new NetworkDescription(orderer, organisations), port == 0 ? 0 : port + 2);
+    }
+
+    /** Describes an organisation with one node, which has the host name that it has in {@code test-network}. */
+    private static Organisation describe(Kind kind, String name, String domain, int port, Path base) {
+        String host = (kind == Kind.PEERS ? "peer0." : "orderer.") + domain;
+        List<NodeSpec> nodes = List.of(new NodeSpec(host, List.of(host, "localhost", PeerSpec.LOOPBACK)));
+        OrganisationSpec spec =
+                new OrganisationSpec(kind, name, domain, true, "ca." + domain, SubjectTemplate.defaults(), nodes, 0);
+        return Organisation.of(spec, base).withEndpoints(new Endpoint("localhost", port));
+    }
+
+    public static InetSocketAddress onLoopback(int port) {
+        return new Endpoint(PeerSpec.LOOPBACK, port).toListen();
+    }
+
+    public Organisation orderer() {
+        return network.ordering();
+    }
+
+    public List<Organisation> organisations() {
+        return network.organisations();
     }
 
     /** Checks the ports before a channel records them, so that the developer can still choose others. */
     public void requireFreePorts() throws IOException {
-        List<Integer> ports = new ArrayList<>(List.of(orderer.port(), chaincodePort));
-        organisations.forEach(organisation -> ports.add(organisation.port()));
+        List<Integer> ports = new ArrayList<>(List.of(orderer().endpoint().port(), chaincodePort));
+        organisations()
+                .forEach(organisation -> ports.add(organisation.endpoint().port()));
         for (int port : ports) {
-            InetSocketAddress address = Organisation.onLoopback(port);
+            InetSocketAddress address = onLoopback(port);
             try (ServerSocket probe = new ServerSocket()) {
                 probe.bind(address);
             } catch (IOException e) {
@@ -61,7 +91,7 @@ public record Layout(
 
     public Organisation organisation(String name) {
         Topology.requireKnown("organisation", name, topology.organisations());
-        return organisations.get(topology.organisations().indexOf(name));
+        return organisations().get(topology.organisations().indexOf(name));
     }
 
     public List<ChannelId> channels() {
@@ -75,7 +105,7 @@ public record Layout(
 
     public List<Organisation> members(ChannelId channel) {
         List<String> named = Objects.requireNonNull(topology.channels().get(channel.name()));
-        return organisations.stream()
+        return organisations().stream()
                 .filter(each -> named.isEmpty() || named.contains(each.name()))
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.grapevine.devnet.layout;
 
 import com.google.common.base.Preconditions;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.proto.ChannelId;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -5,7 +5,9 @@ import com.google.protobuf.MessageLite;
 import dev.grapevine.chaincode.deploy.ClientRequests;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.proto.ChannelId;
@@ -27,10 +29,13 @@ final class Administrator {
     private final ClientRequests requests;
 
     Administrator(DevPeer peer) throws IOException {
-        Organisation organisation = peer.organisation();
+        MemberFiles admin = peer.organisation().user(Organisation.ADMIN);
         this.peer = peer;
         this.requests = new ClientRequests(
-                NodeSettings.identity(organisation, organisation.user(Organisation.ADMIN)), ByteString.EMPTY);
+                Outcomes.accepted(
+                        admin.readIdentity(SignatureProvider.fastest()),
+                        "cannot use the identity in " + admin.directory()),
+                ByteString.EMPTY);
     }
 
     DevPeer peer() {

@@ -3,7 +3,7 @@ package dev.grapevine.devnet.nodes;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.report.TransactionText;
 import dev.grapevine.ledger.access.ChannelLedger;

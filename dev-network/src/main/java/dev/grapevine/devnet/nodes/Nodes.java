@@ -1,29 +1,25 @@
 package dev.grapevine.devnet.nodes;
 
-import com.google.common.io.Closer;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.GenesisBlocks;
 import dev.grapevine.devnet.layout.Layout;
-import dev.grapevine.devnet.layout.Organisation;
 import dev.grapevine.devnet.report.ProposalReport;
+import dev.grapevine.devnet.runner.InProcessNetwork;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.rocks.RocksLibrary;
 import dev.grapevine.orderer.DevelopmentOrderer;
-import dev.grapevine.orderer.OrdererServer;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -33,19 +29,19 @@ import org.hyperledger.fabric.protos.common.Block;
 public final class Nodes implements Closeable {
     private final NodeSettings settings;
     private final Layout layout;
-    private final DevelopmentOrderer orderer;
+    private final Map<ChannelId, Block> channels = new LinkedHashMap<>();
+    private final InProcessNetwork network;
     private final List<DevPeer> peers = new CopyOnWriteArrayList<>();
-    private final Closer closer = Closer.create();
 
     private Nodes(NodeSettings settings) throws IOException {
         this.settings = settings;
         this.layout = settings.layout();
-        Organisation ordering = layout.orderer();
-        this.orderer = DevelopmentOrderer.open(
-                settings.state().resolve(ordering.host()),
-                NodeSettings.identity(ordering, ordering.node()),
-                SignatureProvider.fastest());
-        closer.register(orderer::close);
+        GenesisBlocks blocks = new GenesisBlocks(layout, settings.state().resolve("channels"), settings.database());
+        for (ChannelId channel : layout.channels()) {
+            channels.put(channel, blocks.of(channel));
+        }
+        this.network =
+                new InProcessNetwork(layout.network(), settings.state(), channels.values(), settings.resources());
     }
 
     /** Loads the native libraries while the keys are generated. A failure shows when a node needs the library. */
@@ -67,14 +63,6 @@ public final class Nodes implements Closeable {
     }
 
     private void open() throws IOException {
-        GenesisBlocks blocks = new GenesisBlocks(layout, settings.state().resolve("channels"), settings.database());
-        Map<ChannelId, Block> channels = new LinkedHashMap<>();
-        for (ChannelId channel : layout.channels()) {
-            Block genesis = blocks.of(channel);
-            orderer.join(genesis);
-            channels.put(channel, genesis);
-        }
-        listenAsOrderer();
         startPeers();
         for (Map.Entry<ChannelId, Block> channel : channels.entrySet()) {
             join(channel.getKey(), channel.getValue());
@@ -87,38 +75,17 @@ public final class Nodes implements Closeable {
         }
     }
 
-    private void listenAsOrderer() throws IOException {
-        Path tls = layout.orderer().node().resolve("tls");
-        OrdererServer server = OrdererServer.start(
-                orderer,
-                Organisation.onLoopback(layout.orderer().port()),
-                Optional.of(new OrdererServer.Tls(
-                        TlsCredentials.ofFiles(tls.resolve("server.crt"), tls.resolve("server.key")), List.of())),
-                settings.resources());
-        closer.register(server::close);
-    }
-
     private void startPeers() throws IOException {
-        closer.register(this::stopPeers);
         ProposalReport report = new ProposalReport(settings.output());
         List<CompletableFuture<?>> starts = new ArrayList<>();
         for (Organisation organisation : layout.organisations()) {
             DevPeer peer = new DevPeer(settings, organisation, this::highest, report);
             peers.add(peer);
-            starts.add(peer.peer().start());
+            starts.add(network.start(peer.peer()));
         }
         for (CompletableFuture<?> start : starts) {
             Outcomes.await(start, "a peer to start");
         }
-    }
-
-    private void stopPeers() throws IOException {
-        Outcomes.await(
-                CompletableFuture.allOf(peers.stream()
-                        .map(each -> CompletableFuture.runAsync(
-                                each.peer()::close, settings.resources().control()))
-                        .toArray(CompletableFuture<?>[]::new)),
-                "the peers to stop");
     }
 
     private void join(ChannelId channel, Block genesis) throws IOException {
@@ -141,7 +108,7 @@ public final class Nodes implements Closeable {
     }
 
     public DevelopmentOrderer orderer() {
-        return orderer;
+        return network.orderer();
     }
 
     public GossipPeer peer(Organisation organisation) {
@@ -158,7 +125,7 @@ public final class Nodes implements Closeable {
 
     /** Waits until the channel's peers have committed every block that has been cut. */
     public void awaitCommits(ChannelId channel) throws IOException {
-        long height = orderer.height(channel).orElseThrow();
+        long height = orderer().height(channel).orElseThrow();
         for (DevPeer peer : members(channel)) {
             Outcomes.await(
                     peer.reach(channel.name(), height), peer.organisation() + " to commit the blocks of " + channel);
@@ -185,6 +152,6 @@ public final class Nodes implements Closeable {
 
     @Override
     public void close() throws IOException {
-        closer.close();
+        network.close();
     }
 }

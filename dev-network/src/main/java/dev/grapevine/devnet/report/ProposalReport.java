@@ -4,7 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.devnet.layout.Organisation;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.services.gateway.ResultDifference;

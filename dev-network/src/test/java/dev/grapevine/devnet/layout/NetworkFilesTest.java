@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.crypto.generate.CertificateAuthority;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -67,12 +68,12 @@ class NetworkFilesTest {
     void onlyAUserWithChangedAttributesGetsANewCertificate() throws IOException {
         Organisation org1 = complete(TWO, new Topology.User("alice", "Org1", Map.of("role", "clerk")))
                 .organisation("Org1");
-        String user1 = Files.readString(org1.certificate("User1"));
+        String user1 = Files.readString(org1.user("User1").certificate());
 
         complete(TWO, new Topology.User("alice", "Org1", Map.of("role", "auditor")));
 
-        assertThat(org1.certificate("User1")).hasContent(user1);
-        assertThat(PemText.read(org1.certificate("alice"))
+        assertThat(org1.user("User1").certificate()).hasContent(user1);
+        assertThat(PemText.read(org1.user("alice").certificate())
                         .certificates()
                         .get(0)
                         .getExtensionValue(CertificateAuthority.ATTRIBUTES))

@@ -5,10 +5,10 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.WorkFolder;
-import dev.grapevine.crypto.generate.NetworkMaterial;
-import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -54,7 +54,7 @@ final class DevProcess implements AutoCloseable {
                 .resolve("organizations/peerOrganizations/org1.example.com/users/User1@org1.example.com");
         return Connection.open(
                 "localhost:" + (port + 1),
-                NetworkMaterial.identity(user, NetworkMaterial.mspId(1), SignatureProvider.fastest()),
+                new MemberFiles(new MspId("Org1MSP"), user).identity(),
                 new TlsFiles(user.resolve("tls/ca.crt"), null, null));
     }
 

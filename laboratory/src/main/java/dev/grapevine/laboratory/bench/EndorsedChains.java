@@ -10,7 +10,6 @@ import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;
-import dev.grapevine.crypto.generate.NetworkMaterial;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.orderer.DevelopmentOrderer;
@@ -58,7 +57,7 @@ final class EndorsedChains implements AutoCloseable {
     /** Installs the chaincode, and has it approved and committed in every channel. */
     void deploy() throws IOException {
         ApproveChaincodeDefinitionForMyOrgArgs.Builder definition =
-                chaincode.definition(List.of(NetworkMaterial.mspId(1)), 0, 0).toBuilder();
+                chaincode.definition(List.of(network.network().organisation(1).mspId()), 0, 0).toBuilder();
         try (Connection admin = peer.connect("Admin")) {
             boolean unused = new LifecycleClient(admin, "").install(chaincode.packageId(), chaincode.file());
             commit(admin, "ApproveChaincodeDefinitionForMyOrg", definition.build());

@@ -9,9 +9,11 @@ import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.PeerStatus;
-import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 
 /** A peer in a process of its own, whichever program it is: it is configured by Fabric's variables, and asked as Fabric's tools ask. */
@@ -30,7 +31,7 @@ public final class MeasuredPeer implements AutoCloseable {
     private static final long LOOK_NANOS = 25_000_000;
 
     private final ValidChains chain;
-    private final Path own;
+    private final MemberFiles own;
     private final NodeProcess process;
     private final Place place;
 
@@ -69,49 +70,28 @@ public final class MeasuredPeer implements AutoCloseable {
     public MeasuredPeer(
             ValidChains chain, List<String> command, Path data, Place place, Map<String, String> overrides) {
         this.chain = chain;
-        this.own = chain.material().peer(1, place.number());
+        this.own = chain.network().peer(1, place.number());
         this.place = place;
-        Map<String, String> variables = new HashMap<>(variables(own, 1, place, data));
+        Map<String, String> variables = new HashMap<>(variables(own, place, data));
         variables.putAll(overrides);
         this.process = new NodeProcess("peer" + place.number(), command, variables, data.resolve("log"));
         process.start();
     }
 
-    /** Returns the variables of a single peer whose keys are in the directory {@code own}. */
-    public static Map<String, String> variables(Path own, int organisation, Place place, Path data) {
-        return """
-            CORE_PEER_ID=measured
-            CORE_PEER_LOCALMSPID=%1$s
-            CORE_PEER_MSPCONFIGPATH=%2$s/msp
-            CORE_PEER_ADDRESS=%7$s:%3$d
-            CORE_PEER_LISTENADDRESS=%8$s:%3$d
-            CORE_PEER_CHAINCODEADDRESS=%7$s:%4$d
-            CORE_PEER_CHAINCODELISTENADDRESS=%8$s:%4$d
-            CORE_PEER_FILESYSTEMPATH=%5$s
-            CORE_LEDGER_SNAPSHOTS_ROOTDIR=%5$s/snapshots
-            CORE_PEER_TLS_ENABLED=true
-            CORE_PEER_TLS_CERT_FILE=%2$s/tls/server.crt
-            CORE_PEER_TLS_KEY_FILE=%2$s/tls/server.key
-            CORE_PEER_TLS_ROOTCERT_FILE=%2$s/tls/ca.crt
-            CORE_PEER_GOSSIP_BOOTSTRAP=%7$s:%3$d
-            CORE_PEER_GOSSIP_ENDPOINT=%7$s:%3$d
-            CORE_PEER_GOSSIP_EXTERNALENDPOINT=%7$s:%3$d
-            CORE_PEER_GOSSIP_USELEADERELECTION=false
-            CORE_PEER_GOSSIP_ORGLEADER=true
-            CORE_OPERATIONS_LISTENADDRESS=%8$s:%6$d
-            CORE_METRICS_PROVIDER=prometheus
-            """.formatted(
-                        NetworkMaterial.mspId(organisation),
-                        own,
-                        place.port(),
-                        place.chaincodePort(),
-                        data,
-                        place.operationsPort(),
-                        place.host(),
-                        place.address().getHostAddress())
-                .lines()
-                .map(line -> line.split("=", 2))
-                .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
+    /** Returns the variables of a single peer. */
+    public static Map<String, String> variables(MemberFiles own, Place place, Path data) {
+        Endpoint endpoint = new Endpoint(place.host(), place.port());
+        String listen = place.address().getHostAddress() + ":";
+        return PeerSpec.of(own, endpoint, data)
+                .with("peer.id", "measured")
+                .with("peer.listenAddress", listen + place.port())
+                .with("peer.chaincodeAddress", place.host() + ":" + place.chaincodePort())
+                .with("peer.chaincodeListenAddress", listen + place.chaincodePort())
+                .with("peer.gossip.bootstrap", endpoint.toString())
+                .with("ledger.snapshots.rootDir", data.resolve("snapshots").toString())
+                .with("operations.listenAddress", listen + place.operationsPort())
+                .with("metrics.provider", "prometheus")
+                .variables();
     }
 
     /** Has it join the channel as soon as it answers. */
@@ -134,9 +114,7 @@ public final class MeasuredPeer implements AutoCloseable {
     /** Connects as a user of the peer's organisation. */
     public Connection connect(String user) {
         return Connection.open(
-                place.host() + ":" + place.port(),
-                chain.user(user),
-                new TlsFiles(own.resolve("tls/ca.crt"), null, null));
+                place.host() + ":" + place.port(), chain.user(user), new TlsFiles(own.tlsCa(), null, null));
     }
 
     /** Fails unless the peer has found all transactions of a block in the first channel valid. */

@@ -3,17 +3,13 @@ package dev.grapevine.laboratory.bench;
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.NodeResources;
-import dev.grapevine.orderer.DevelopmentOrderer;
 import dev.grapevine.orderer.OrdererServer;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** The development orderer in this process, serving the chains of a benchmark over TLS. */
 public final class RunningOrderer implements AutoCloseable {
@@ -21,7 +17,6 @@ public final class RunningOrderer implements AutoCloseable {
 
     private final ValidChains chains;
     private final NodeResources resources = NodeResources.create();
-    private final DevelopmentOrderer orderer;
     private final OrdererServer server;
 
     /** Serves the blocks in {@code folder}, with the keys and at the address of {@code chains}. */
@@ -33,11 +28,7 @@ public final class RunningOrderer implements AutoCloseable {
     public RunningOrderer(ValidChains chains, Endpoint listen, Path folder) throws IOException {
         this.chains = chains;
         try {
-            orderer = DevelopmentOrderer.open(folder, chains.orderer(), SignatureProvider.fastest());
-            Path tls = chains.material().orderer().resolve("tls");
-            OrdererServer.Tls credentials = new OrdererServer.Tls(
-                    TlsCredentials.ofFiles(tls.resolve("server.crt"), tls.resolve("server.key")), List.of());
-            server = OrdererServer.start(orderer, listen.toListen(), Optional.of(credentials), resources);
+            server = OrdererServer.start(chains.network().orderer(), folder, listen, List.of(), List.of(), resources);
         } catch (IOException | RuntimeException e) {
             resources.close();
             throw e;
@@ -49,7 +40,7 @@ public final class RunningOrderer implements AutoCloseable {
      * would otherwise compile its code during the peer's first seconds.
      */
     void warmUp(ChannelId channel) {
-        TlsFiles tls = new TlsFiles(chains.material().orderer().resolve("tls/ca.crt"), null, null);
+        TlsFiles tls = new TlsFiles(chains.network().orderer().tlsCa(), null, null);
         try (Connection connection = Connection.open(chains.endpoint().toString(), chains.user("Admin"), tls)) {
             BlockClient client = BlockClient.ofOrderer(connection);
             for (long number = 0; number < Math.min(height(channel), WARM_UP_BLOCKS); number++) {
@@ -59,7 +50,7 @@ public final class RunningOrderer implements AutoCloseable {
     }
 
     long height(ChannelId channel) {
-        return orderer.height(channel).orElseThrow();
+        return server.orderer().height(channel).orElseThrow();
     }
 
     @Override

@@ -8,10 +8,14 @@ import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.BlockSigner;
-import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.GenesisBlock;
-import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.msp.MspVersion;
+import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinedChaincode;
@@ -33,7 +37,7 @@ import org.hyperledger.fabric.protos.common.Envelope;
  * Channels of two organisations whose blocks hold nothing but valid transactions, with all keys, in a folder. Block 0 is the genesis
  * block and block 1 defines the chaincode. Each later transaction reads a key that does not exist, and writes keys of its own.
  */
-public record ValidChains(Path folder, NetworkMaterial material) {
+public record ValidChains(Path folder, NetworkDescription network) {
     public static final ChannelId FIRST = new ChannelId("measured");
     private static final String CHAINCODE = "assets";
     private static final SignatureProvider PROVIDER = SignatureProvider.fastest();
@@ -54,7 +58,7 @@ public record ValidChains(Path folder, NetworkMaterial material) {
     }
 
     public ValidChains(Path folder) {
-        this(folder, new NetworkMaterial(folder));
+        this(folder, NetworkDescription.local(folder, 2, 1));
     }
 
     boolean exist() {
@@ -79,19 +83,34 @@ public record ValidChains(Path folder, NetworkMaterial material) {
      */
     void make(int port, int channels, Load load) {
         try {
-            ChannelProfile first = material.generate(FIRST, 2, 1, "localhost:" + port);
-            List<SigningIdentity> clients = new ArrayList<>(List.of(user("User1")));
-            clients.addAll(material.newClients(load.clients() - 1, PROVIDER));
+            network.generate();
+            NetworkDescription ordered = network.withOrderers(new Endpoint("localhost", port));
+            List<SigningIdentity> clients = clients(load.clients());
             for (int number = channels - 1; number >= 0; number--) {
                 ChannelId channel = channel(number);
-                Block genesis = GenesisBlock.of(
-                        ChannelProfile.of(channel, first.application(), first.orderers(), first.createdAt()));
+                Block genesis = GenesisBlock.of(ordered.profile(channel));
                 DevelopmentOrderer.store(ordererData(), channel, new Blocks(channel, genesis, load, clients));
                 Files.write(genesis(channel), genesis.toByteArray());
             }
         } catch (IOException e) {
             throw new CommandFailure("cannot write below " + folder, e);
         }
+    }
+
+    /** Returns {@code User1} and further clients of its organisation, which exist only in memory. */
+    private List<SigningIdentity> clients(int count) throws IOException {
+        MemberFiles first = network.user(1, "User1");
+        Msp msp = Msp.ofDirectory(first.msp(), first.mspId(), MspVersion.V3_0, PROVIDER)
+                .value();
+        CertificateAuthority ca = network.organisation(1).readAuthorities().authority();
+        List<SigningIdentity> clients = new ArrayList<>(List.of(first.identity()));
+        for (int number = 0; number < count - 1; number++) {
+            String name = network.user(1, "Client" + number).name();
+            clients.add(ca.issueIdentity(name, NodeRole.CLIENT)
+                    .signingIdentity(msp, PROVIDER)
+                    .value());
+        }
+        return clients;
     }
 
     /** The blocks one after the other, each made when it is asked for, on all processors. */
@@ -178,16 +197,16 @@ public record ValidChains(Path folder, NetworkMaterial material) {
     }
 
     X509SigningIdentity orderer() {
-        return NetworkMaterial.identity(material.orderer(), NetworkMaterial.ORDERERS, PROVIDER);
+        return network.orderer().identity();
     }
 
     public X509SigningIdentity user(String name) {
-        return NetworkMaterial.identity(material.user(name), NetworkMaterial.mspId(1), PROVIDER);
+        return network.user(1, name).identity();
     }
 
     /** The first peer of an organisation. */
     X509SigningIdentity identity(int organisation) {
-        return NetworkMaterial.identity(material.peer(organisation, 0), NetworkMaterial.mspId(organisation), PROVIDER);
+        return network.peer(organisation, 0).identity();
     }
 
     /** Where its ordering node has to listen: peers learn that from the genesis block. */

@@ -8,13 +8,10 @@ import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
-import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.pem.Pem;
-import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
-import dev.grapevine.orderer.DevelopmentOrderer;
 import dev.grapevine.orderer.OrdererServer;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
@@ -33,7 +30,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterAll;
@@ -97,14 +93,12 @@ class InitCommandTest {
 
     private static void startOrderer(String address, List<X509Certificate> clientRoots, Block genesis)
             throws IOException {
-        MemberMaterial node = ordering.material().nodes().get(0);
-        DevelopmentOrderer service = DevelopmentOrderer.open(
-                Files.createTempDirectory(network, "orderer"), ordering.identity(node), SignatureProvider.fastest());
-        service.join(genesis);
         RUNNING.push(OrdererServer.start(
-                service,
-                Endpoint.parse(address).value().toListen(),
-                Optional.of(new OrdererServer.Tls(TestOrganisation.tls(node), clientRoots)),
+                ordering.node(0),
+                Files.createTempDirectory(network, "orderer"),
+                Endpoint.parse(address).value(),
+                clientRoots,
+                List.of(genesis),
                 resources));
     }
 

@@ -104,8 +104,8 @@ final class BenchNetwork implements AutoCloseable {
         Path storage = Files.createDirectory(settings.folder().resolve("storage" + number));
         String endpoint = number == 0 ? bootstrap : "localhost:" + Ports.free();
         PeerOptions options = PeerOptions.embedded(
-                        material.peer(number).resolve("msp"), Material.PEERS, endpoint, storage)
-                .withTls(material.peer(number).resolve("tls"))
+                        material.peer(number).msp(), material.peer(number).mspId(), endpoint, storage)
+                .withTls(material.peer(number).tls())
                 .withSettings(defaults -> adjusted(defaults, endpoint));
         NodeResources threads = resources.get(resources.size() - 1);
         BenchPeer peer =

@@ -6,7 +6,7 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.demo.PeerStatus;
-import dev.grapevine.crypto.generate.NetworkMaterial;
+import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.laboratory.bench.LoadChaincode;
 import dev.grapevine.laboratory.bench.ValidChains;
 import dev.grapevine.laboratory.bench.processes.Await;
@@ -62,7 +62,9 @@ final class Network implements AutoCloseable {
             }
         }
         awaitSettled();
-        List<MspId> members = List.of(NetworkMaterial.mspId(1), NetworkMaterial.mspId(2));
+        List<MspId> members = site.chain().network().organisations().stream()
+                .map(Organisation::mspId)
+                .toList();
         ApproveChaincodeDefinitionForMyOrgArgs definition = chaincode.definition(members, 1, Site.PEERS - 1);
         administer(peers.get(0), lifecycle -> lifecycle.approve(definition));
         administer(peers.get(2), lifecycle -> lifecycle.approve(definition));

@@ -5,8 +5,6 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.PeerStatus;
-import dev.grapevine.crypto.generate.NetworkMaterial;
-import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.laboratory.bench.MeasuredPeer;
 import dev.grapevine.laboratory.bench.processes.Await;
 import dev.grapevine.laboratory.bench.processes.Namespaces;
@@ -76,8 +74,8 @@ final class Peer implements AutoCloseable {
     }
 
     private NodeProcess newProcess(boolean old, Map<String, String> further) {
-        Map<String, String> variables = new HashMap<>(
-                MeasuredPeer.variables(site.keys(index), organisation(), place, directory.resolve("data")));
+        Map<String, String> variables =
+                new HashMap<>(MeasuredPeer.variables(site.keys(index), place, directory.resolve("data")));
         variables.putAll(programs.mode().variables());
         Stream.of("CORE_PEER_ADDRESS", "CORE_PEER_GOSSIP_ENDPOINT", "CORE_PEER_GOSSIP_EXTERNALENDPOINT")
                 .forEach(key -> variables.put(key, Site.endpoint(index).toString()));
@@ -131,11 +129,8 @@ final class Peer implements AutoCloseable {
     private Connection connect(InetAddress address, String user) {
         return Connection.open(
                 address.getHostAddress() + ":" + place.port(),
-                NetworkMaterial.identity(
-                        site.chain().material().user(organisation(), user),
-                        NetworkMaterial.mspId(organisation()),
-                        SignatureProvider.fastest()),
-                new TlsFiles(site.keys(index).resolve("tls/ca.crt"), null, null));
+                site.chain().network().user(organisation(), user).identity(),
+                new TlsFiles(site.keys(index).tlsCa(), null, null));
     }
 
     /** Reads the peer's metrics, and fails if the peer has exited. */

@@ -5,6 +5,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.laboratory.bench.ValidChains;
 import dev.grapevine.laboratory.bench.processes.Linux;
 import dev.grapevine.laboratory.bench.processes.Namespaces;
@@ -16,7 +18,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -47,7 +48,7 @@ final class Site implements AutoCloseable {
 
     Site(Path directory) throws IOException {
         namespaces = new Namespaces(PEERS);
-        chain = new ValidChains(directory);
+        chain = new ValidChains(directory, NetworkDescription.local(directory, 2, 2));
         orderers = Stream.of(201, 202, 203)
                 .map(namespaces::addHubAddress)
                 .map(InetAddress::getHostAddress)
@@ -68,30 +69,17 @@ final class Site implements AutoCloseable {
 
     /** Every peer is an anchor peer. */
     private void writeGenesis() throws IOException {
-        List<Endpoint> endpoints = orderers.stream()
-                .map(host -> new Endpoint(host, ORDERER_LISTENER.port()))
-                .toList();
-        ChannelProfile generated = chain.material()
-                .generate(ValidChains.FIRST, 2, 2, endpoints.get(0).toString());
-        List<ChannelProfile.Organisation> application = new ArrayList<>();
-        for (ChannelProfile.Organisation each : generated.application()) {
-            int first = 2 * application.size();
-            application.add(
-                    ChannelProfile.Organisation.ofPeers(each.name(), each.msp(), endpoint(first), endpoint(first + 1)));
-        }
-        ChannelProfile.Organisation ordering = generated.orderers().get(0);
-        ByteString certificate = Testbed.certify(chain.material().orderer(), orderers.toArray(String[]::new));
-        ChannelProfile channel = new ChannelProfile(
-                generated.channel(),
-                application,
-                List.of(ChannelProfile.Organisation.ofOrderers(
-                        ordering.name(),
-                        ordering.msp(),
-                        endpoints.stream().map(Endpoint::toString).toArray(String[]::new))),
-                generated.consensusType(),
-                Testbed.raft(endpoints.get(0), certificate),
-                BATCH,
-                generated.createdAt());
+        NetworkDescription network = chain.network()
+                .withOrderers(orderers.stream()
+                        .map(host -> new Endpoint(host, ORDERER_LISTENER.port()))
+                        .toArray(Endpoint[]::new))
+                .withAnchorPeers(1, endpoint(0), endpoint(1))
+                .withAnchorPeers(2, endpoint(2), endpoint(3));
+        network.generate();
+        ByteString certificate = Testbed.certify(network.orderer(), orderers.toArray(String[]::new));
+        ChannelProfile channel = network.profile(ValidChains.FIRST)
+                .withConsensusMetadata(Testbed.raft(network.ordering().endpoint(), certificate))
+                .withBatch(BATCH);
         Files.write(chain.genesis(ValidChains.FIRST), GenesisBlock.of(channel).toByteArray());
     }
 
@@ -112,8 +100,8 @@ final class Site implements AutoCloseable {
         return new Endpoint(host(peer), PEER_PORT);
     }
 
-    Path keys(int peer) {
-        return chain.material().peer(organisation(peer), peer % 2);
+    MemberFiles keys(int peer) {
+        return chain.network().peer(organisation(peer), peer % 2);
     }
 
     /** Returns a command that runs in a peer's network namespace, and in a mount namespace that makes it use this site's name server. */

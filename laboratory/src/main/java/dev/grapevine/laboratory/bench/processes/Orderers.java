@@ -3,7 +3,6 @@ package dev.grapevine.laboratory.bench.processes;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.cli.demo.NodeProcess;
-import dev.grapevine.crypto.generate.NetworkMaterial;
 import dev.grapevine.laboratory.bench.RunningOrderer;
 import dev.grapevine.laboratory.bench.ValidChains;
 import dev.grapevine.node.server.Ports;
@@ -98,8 +97,8 @@ public final class Orderers {
             """.formatted(
                         endpoint.host(),
                         endpoint.port(),
-                        NetworkMaterial.ORDERERS,
-                        chain.material().orderer(),
+                        chain.network().orderer().mspId(),
+                        chain.network().orderer().directory(),
                         directory,
                         adminPort,
                         Ports.free())

@@ -7,6 +7,8 @@ import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.laboratory.bench.MeasuredPeer;
 import dev.grapevine.laboratory.bench.ValidChains;
 import dev.grapevine.node.server.Ports;
@@ -40,31 +42,28 @@ public record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Option
     static Testbed create(Path directory, Plan plan, boolean isolated) throws IOException {
         Optional<Namespaces> namespaces = isolated ? Optional.of(new Namespaces(plan.peers)) : Optional.empty();
         Endpoint orderer = new Endpoint(isolated ? Namespaces.HUB : "127.0.0.1", Ports.free());
-        ValidChains chain = new ValidChains(directory);
-        ChannelProfile profile = chain.material().generate(ValidChains.FIRST, 2, plan.peers, orderer.toString());
+        NetworkDescription network =
+                NetworkDescription.local(directory, 2, plan.peers).withOrderers(orderer);
+        network.generate();
+        ValidChains chain = new ValidChains(directory, network);
         List<MeasuredPeer.Place> places = new ArrayList<>();
         for (int peer = 0; peer < plan.peers; peer++) {
             MeasuredPeer.Place place = isolated ? namespaces.orElseThrow().place(peer) : MeasuredPeer.Place.local(peer);
-            certify(chain.material().peer(1, peer), place.host());
+            certify(network.peer(1, peer), place.host());
             places.add(place);
         }
-        ByteString certificate = certify(chain.material().orderer(), orderer.host());
-        ChannelProfile channel = new ChannelProfile(
-                profile.channel(),
-                profile.application(),
-                profile.orderers(),
-                profile.consensusType(),
-                raft(orderer, certificate),
-                new BatchLimits(plan.transactions, MAX_BLOCK_BYTES, MAX_BLOCK_BYTES, BATCH_TIMEOUT),
-                profile.createdAt());
+        ByteString certificate = certify(network.orderer(), orderer.host());
+        ChannelProfile channel = network.profile(ValidChains.FIRST)
+                .withConsensusMetadata(raft(orderer, certificate))
+                .withBatch(new BatchLimits(plan.transactions, MAX_BLOCK_BYTES, MAX_BLOCK_BYTES, BATCH_TIMEOUT));
         Files.write(chain.genesis(ValidChains.FIRST), GenesisBlock.of(channel).toByteArray());
         return new Testbed(chain, List.copyOf(places), namespaces);
     }
 
     /** Replaces a node's TLS certificate with one for its addresses, and returns that certificate. */
-    public static ByteString certify(Path node, String... hosts) throws IOException {
+    public static ByteString certify(MemberFiles node, String... hosts) throws IOException {
         ByteString pem = ByteString.EMPTY;
-        try (Stream<Path> files = Files.list(node.resolve("../../tlsca"))) {
+        try (Stream<Path> files = Files.list(node.directory().resolve("../../tlsca"))) {
             for (Path file : files.toList()) {
                 pem = pem.concat(ByteString.copyFrom(Files.readAllBytes(file)));
             }
@@ -72,9 +71,9 @@ public record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Option
         IssuedCertificate issued = CertificateAuthority.find(
                         pem, Validity.startingNow(Instant.now()), new SecureRandom())
                 .orElseThrow()
-                .issueTls(node.getFileName().toString(), List.of(hosts));
-        Files.write(node.resolve("tls/server.crt"), issued.pem().toByteArray());
-        Files.write(node.resolve("tls/server.key"), issued.keyPem().toByteArray());
+                .issueTls(node.name(), List.of(hosts));
+        Files.write(node.tls().resolve("server.crt"), issued.pem().toByteArray());
+        Files.write(node.tls().resolve("server.key"), issued.keyPem().toByteArray());
         return issued.pem();
     }
 

@@ -30,7 +30,7 @@ final class Traffic implements AutoCloseable {
     Traffic(ValidChains chain, Workload workload, double blocksPerSecond) {
         this.workload = workload;
         this.interval = Duration.ofNanos((long) (NANOS_PER_SECOND / blocksPerSecond));
-        TlsFiles tls = new TlsFiles(chain.material().orderer().resolve("tls/ca.crt"), null, null);
+        TlsFiles tls = new TlsFiles(chain.network().orderer().tlsCa(), null, null);
         this.connection = Connection.open(chain.endpoint().toString(), chain.user("User1"), tls);
         Await.until("the orderer has not accepted the chaincode's definition", RETRY, this::define);
         Await.until(

@@ -6,6 +6,7 @@ import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.pkcs11.SoftHsm;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
@@ -30,6 +31,7 @@ public final class Network implements AutoCloseable {
     private final Path directory;
     private final boolean couchDb;
     private final Journal journal = new Journal();
+    private final NetworkDescription description;
     private final List<Organisation> organisations;
     private final IssuedCertificate user;
 
@@ -49,8 +51,10 @@ public final class Network implements AutoCloseable {
     public Network(Path directory, boolean couchDb) throws IOException {
         this.couchDb = couchDb;
         this.directory = directory;
-        Organisation first = new Organisation("Org1", directory);
-        this.organisations = List.of(first, new Organisation("Org2", directory));
+        this.description = NetworkDescription.local(directory, 2, 1);
+        description.generate();
+        Organisation first = new Organisation(description, 1);
+        this.organisations = List.of(first, new Organisation(description, 2));
         this.user = first.issue("application", NodeRole.CLIENT, first.distantExpiry());
     }
 
@@ -65,7 +69,7 @@ public final class Network implements AutoCloseable {
             launched.add(founder);
             founder.launch(founder, true);
         }
-        orderer = new Orderer(directory.resolve("orderer"), List.copyOf(launched));
+        orderer = new Orderer(description, directory, List.copyOf(launched));
         Concurrently.forEach(launched, founder -> {
             founder.awaitStarted();
             join(founder, client -> client.join(orderer.genesis().toByteString()));
@@ -89,7 +93,7 @@ public final class Network implements AutoCloseable {
         Peer peer = new Peer(this, "founder1", organisations.get(0));
         launched.add(peer);
         peer.launch(peer, true);
-        orderer = new Orderer(directory.resolve("orderer"), List.of(peer));
+        orderer = new Orderer(description, directory, List.of(peer));
         peer.awaitStarted();
         Await.success(
                 "joining " + peer,

@@ -7,28 +7,21 @@ import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
-import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.ConfigChange;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.IssuedCertificate;
-import dev.grapevine.crypto.generate.MemberMaterial;
-import dev.grapevine.crypto.generate.Revocation;
+import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.devnet.runner.InProcessNetwork;
 import dev.grapevine.node.NodeResources;
-import dev.grapevine.node.TestOrganisation;
-import dev.grapevine.orderer.DevelopmentOrderer;
-import dev.grapevine.orderer.OrdererServer;
+import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 
 /** The development orderer, in the test's JVM, and the configuration of its channel. No fault is injected here. */
 public final class Orderer implements AutoCloseable {
@@ -37,32 +30,28 @@ public final class Orderer implements AutoCloseable {
     private static final int BATCH_SIZE = 10;
 
     private final NodeResources resources = NodeResources.create(1, 1);
-    private final TestOrganisation organisation;
-    private final List<Peer> anchors;
-    private final String address;
+    private final NetworkDescription network;
+    private final Organisation first;
     private final Block genesis;
-    private final DevelopmentOrderer service;
-    private final OrdererServer server;
+    private final InProcessNetwork nodes;
     private final Connection connection;
 
-    /** @param anchors the anchor peer of each organisation of the channel */
-    Orderer(Path directory, List<Peer> anchors) throws IOException {
-        int port = Ports.next();
-        this.organisation = TestOrganisation.orderers(directory);
-        this.anchors = anchors;
-        this.address = "localhost:" + port;
-        this.genesis = configuration(BATCH_SIZE, List.of());
-        MemberMaterial node = organisation.material().nodes().get(0);
-        this.service = DevelopmentOrderer.open(directory.resolve("chains"), organisation.identity(node), PROVIDER);
-        service.join(genesis);
-        this.server = OrdererServer.start(
-                service,
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                Optional.of(new OrdererServer.Tls(TestOrganisation.tls(node), List.of())),
-                resources);
-        Path roots = organisation.folder().resolve("orderers/" + node.name() + "/tls/ca.crt");
-        this.connection =
-                Connection.open(address, anchors.get(0).organisation().admin(), new TlsFiles(roots, null, null));
+    /** @param anchors the anchor peer of each organisation of the channel, from the first organisation on */
+    Orderer(NetworkDescription all, Path directory, List<Peer> anchors) throws IOException {
+        Endpoint endpoint = new Endpoint("localhost", Ports.next());
+        this.network = new NetworkDescription(
+                all.ordering().withEndpoints(endpoint),
+                IntStream.range(0, anchors.size())
+                        .mapToObj(index -> all.organisation(index + 1)
+                                .withEndpoints(anchors.get(index).endpoint()))
+                        .toList());
+        this.first = anchors.get(0).organisation();
+        this.genesis = configuration(BATCH_SIZE);
+        this.nodes = new InProcessNetwork(network, directory, List.of(genesis), resources);
+        this.connection = Connection.open(
+                endpoint.toString(),
+                first.admin(),
+                new TlsFiles(network.orderer().tlsCa(), null, null));
     }
 
     Block genesis() {
@@ -71,17 +60,22 @@ public final class Orderer implements AutoCloseable {
 
     /** No peer is higher than this. */
     public long height() {
-        return service.height(Network.CHANNEL).orElseThrow();
+        return nodes.orderer().height(Network.CHANNEL).orElseThrow();
     }
 
     /** Orders a configuration with another batch size, which revokes a client of the first organisation. Returns the number of its block. */
     public synchronized long reconfigure(int batchSize, IssuedCertificate revoked) {
         BlockClient blocks = BlockClient.ofOrderer(connection);
         ChannelConfig current = parse(blocks.configuration(Network.CHANNEL.name()));
-        ChannelConfig wanted = parse(configuration(batchSize, List.of(revoked)));
-        List<SigningIdentity> admins = List.of(
-                anchors.get(0).organisation().admin(),
-                organisation.identity(organisation.material().admin()));
+        ChannelConfig wanted;
+        try {
+            first.revokeOnly(revoked);
+            wanted = parse(configuration(batchSize));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        List<SigningIdentity> admins =
+                List.of(first.admin(), network.ordering().user("Admin").identity());
         try (OrdererClient client = new OrdererClient(connection)) {
             client.submit(ConfigChange.between(current, wanted.message().getChannelGroup())
                     .signedBy(admins));
@@ -94,26 +88,18 @@ public final class Orderer implements AutoCloseable {
         return ChannelConfig.ofBlock(block, PROVIDER).value();
     }
 
-    private Block configuration(int batchSize, List<IssuedCertificate> revoked) {
-        List<ChannelProfile.Organisation> members = new ArrayList<>();
-        for (Peer anchor : anchors) {
-            TestOrganisation member = anchor.organisation().generated();
-            ChannelProfile.Organisation plain = member.asPeers(anchor.address());
-            FabricMSPConfig.Builder msp = plain.msp().toBuilder();
-            if (members.isEmpty() && !revoked.isEmpty()) {
-                msp.addRevocationList(Revocation.list(member.material().authority(), revoked));
-            }
-            members.add(new ChannelProfile.Organisation(plain.name(), msp.build(), plain.anchorPeers(), List.of()));
-        }
-        return GenesisBlock.of(
-                ChannelProfile.of(Network.CHANNEL, members, List.of(organisation.asOrderers(address)), Instant.now())
-                        .withBatch(new BatchLimits(batchSize, 10 << 20, 2 << 20, BATCH_TIMEOUT)));
+    private Block configuration(int batchSize) throws IOException {
+        return GenesisBlock.of(network.profile(Network.CHANNEL)
+                .withBatch(new BatchLimits(batchSize, 10 << 20, 2 << 20, BATCH_TIMEOUT)));
     }
 
     @Override
     public void close() {
         connection.close();
-        server.close();
-        resources.close();
+        try (resources) {
+            nodes.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -6,37 +6,51 @@ import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
+import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.node.TestOrganisation;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 
 /** An organisation of peers, whose CA issues certificates during the run. */
 public final class Organisation {
-    private final TestOrganisation generated;
+    private final MemberFiles admin;
+    private final Msp msp;
+    private final Path directory;
     private final OrganisationMaterial material;
 
-    Organisation(String name, Path base) throws IOException {
-        this.generated = TestOrganisation.peers(name, 1, base);
-        this.material = generated.material();
-    }
-
-    TestOrganisation generated() {
-        return generated;
+    /** @param number the organisation's number in the description, whose keys have been generated */
+    Organisation(NetworkDescription network, int number) throws IOException {
+        this.admin = network.user(number, "Admin");
+        this.msp = Msp.ofDirectory(admin.msp(), admin.mspId(), MspVersion.V1_4_3, SignatureProvider.fastest())
+                .value();
+        this.directory = network.organisation(number).directory();
+        this.material = network.organisation(number).readAuthorities();
     }
 
     public String mspId() {
-        return generated.mspId().name();
+        return admin.mspId().name();
     }
 
     /** Issues an enrolment certificate that expires at the given time, which is rounded down to a second. */
     public synchronized IssuedCertificate issue(String name, NodeRole role, Instant expiry) {
         Instant start = material.authority().own().certificate().getNotBefore().toInstant();
         return material.authority().withValidity(new Validity(start, expiry)).issueIdentity(name, role);
+    }
+
+    /** Replaces the revocation list that the next channel configuration takes from the organisation's MSP. */
+    synchronized void revokeOnly(IssuedCertificate revoked) throws IOException {
+        Files.write(
+                Files.createDirectories(directory.resolve("msp/crls")).resolve("crl.pem"),
+                Revocation.list(material.authority(), List.of(revoked)).toByteArray());
     }
 
     /** The expiry of a certificate that outlasts any run. */
@@ -48,30 +62,28 @@ public final class Organisation {
         return material.issue(name, NodeRole.PEER, List.of(Network.HOST));
     }
 
-    /** Writes or replaces the MSP and TLS files of a peer, and returns their directory. */
-    Path write(MemberMaterial peer, Path base) throws IOException {
+    /** Writes or replaces the MSP and TLS files of a peer. */
+    MemberFiles write(MemberMaterial peer, Path base) throws IOException {
         new OrganisationMaterial(
                         material.spec(), material.authority(), material.tlsAuthority(), List.of(peer), List.of())
                 .writeInto(base);
-        return base.resolve("peers").resolve(peer.name());
+        return new MemberFiles(admin.mspId(), base.resolve("peers").resolve(peer.name()));
     }
 
     public SigningIdentity identity(IssuedCertificate certificate) {
-        return certificate
-                .signingIdentity(generated.msp(), SignatureProvider.fastest())
-                .value();
+        return certificate.signingIdentity(msp, SignatureProvider.fastest()).value();
     }
 
     SigningIdentity admin() {
-        return generated.identity(material.admin());
+        return admin.identity();
     }
 
     Path adminDirectory() {
-        return generated.folder().resolve("users").resolve(material.admin().name());
+        return admin.directory();
     }
 
     /** Connects to one of this organisation's peers. */
     Connection connect(String address, SigningIdentity caller) {
-        return Connection.open(address, caller, new TlsFiles(adminDirectory().resolve("tls/ca.crt"), null, null));
+        return Connection.open(address, caller, new TlsFiles(admin.tlsCa(), null, null));
     }
 }

@@ -13,10 +13,13 @@ import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.pkcs11.SoftHsm;
+import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
+import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -26,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,47 +50,12 @@ public final class Peer implements AutoCloseable {
     /** The concurrency limit of the endorser. A peer reads requests in stages, so only several times as many as it has threads fill its pool. */
     public static final int ENDORSER_LIMIT = 500;
 
-    private static final String CORE_YAML = """
-        peer:
-          id: %1$s
-          address: %2$s
-          listenAddress: %2$s
-          chaincodeListenAddress: 127.0.0.1:0
-          localMspId: %3$s
-          mspConfigPath: %4$s/msp
-          fileSystemPath: data
-          tls:
-            enabled: true
-            cert: {file: %4$s/tls/server.crt}
-            key: {file: %4$s/tls/server.key}
-            rootcert: {file: %4$s/tls/ca.crt}
-          limits:
-            concurrency: {endorserService: %12$d, gatewayService: %5$d, deliverService: %5$d}
-          gossip:
-            bootstrap: %6$s
-            externalEndpoint: %2$s
-            useLeaderElection: false
-            orgLeader: %7$b
-            aliveTimeInterval: 1s
-            aliveExpirationTimeout: 10s
-            reconnectInterval: 1s
-            pullInterval: 1s
-            publishStateInfoInterval: 1s
-            requestStateInfoInterval: 1s
-            state: {enabled: true, checkInterval: 2s}
-          deliveryclient: {reConnectBackoffThreshold: 2s}
-        ledger: {state: {stateDatabase: %11$s}}
-        chaincode:
-          executetimeout: %8$ds
-          externalBuilders: [{name: teller, path: "%10$s"}]
-        operations: {listenAddress: "%9$s"}
-        """;
-
     private final Network network;
     private final String name;
     private final Organisation organisation;
     private final Path directory;
-    private final String address = Network.HOST + ":" + Ports.next();
+    private final Endpoint endpoint = new Endpoint(Network.HOST, Ports.next());
+    private final String address = endpoint.toString();
     private final String operationsAddress = Network.HOST + ":" + Ports.next();
     private final Map<String, Integer> chaincodePorts =
             Map.of(BankContract.BANK, Ports.next(), BankContract.TELLER, Ports.next());
@@ -119,24 +88,29 @@ public final class Peer implements AutoCloseable {
      * @param leader whether the peer pulls blocks from the orderer; otherwise it gets them by gossip
      */
     void launch(Peer bootstrap, boolean leader) throws IOException {
-        Path files = directory.relativize(write(material));
         Path builder = directory.resolve("builder");
         LaunchedShims.writeBuilder(builder, BankContract.TELLER, chaincodePorts.get(BankContract.TELLER));
-        Files.writeString(
-                directory.resolve("core.yaml"),
-                CORE_YAML.formatted(
-                        name,
-                        address,
-                        organisation.mspId(),
-                        files,
-                        CONCURRENCY_LIMIT,
-                        bootstrap.address,
-                        leader,
-                        EXECUTE_TIMEOUT.toSeconds(),
-                        operationsAddress,
-                        builder,
-                        network.usesCouchDb() ? "CouchDB" : "goleveldb",
-                        ENDORSER_LIMIT));
+        PeerSpec.of(write(material), endpoint, dataDirectory())
+                .with("peer.chaincodeListenAddress", Network.HOST + ":0")
+                .with("peer.limits.concurrency.endorserService", ENDORSER_LIMIT)
+                .with("peer.limits.concurrency.gatewayService", CONCURRENCY_LIMIT)
+                .with("peer.limits.concurrency.deliverService", CONCURRENCY_LIMIT)
+                .with("peer.gossip.bootstrap", bootstrap.address)
+                .with("peer.gossip.orgLeader", leader)
+                .with("peer.gossip.aliveTimeInterval", "1s")
+                .with("peer.gossip.aliveExpirationTimeout", "10s")
+                .with("peer.gossip.reconnectInterval", "1s")
+                .with("peer.gossip.pullInterval", "1s")
+                .with("peer.gossip.publishStateInfoInterval", "1s")
+                .with("peer.gossip.requestStateInfoInterval", "1s")
+                .with("peer.gossip.state.enabled", true)
+                .with("peer.gossip.state.checkInterval", "2s")
+                .with("peer.deliveryclient.reConnectBackoffThreshold", "2s")
+                .with("ledger.state.stateDatabase", network.usesCouchDb() ? "CouchDB" : "goleveldb")
+                .with("chaincode.executetimeout", EXECUTE_TIMEOUT.toSeconds() + "s")
+                .with("chaincode.externalBuilders", List.of(Map.of("name", "teller", "path", builder.toString())))
+                .with("operations.listenAddress", operationsAddress)
+                .writeCoreYaml(directory);
         spawn(Map.of());
     }
 
@@ -254,13 +228,13 @@ public final class Peer implements AutoCloseable {
     }
 
     /** Writes the MSP and TLS files. With an HSM, the enrolment key goes there and its file is removed. */
-    private Path write(MemberMaterial member) throws IOException {
+    private MemberFiles write(MemberMaterial member) throws IOException {
         if (hsm == null) {
             return organisation.write(member, directory.resolve("crypto"));
         }
         hsm.add(member.identity().certificate(), member.identity().privateKey());
-        Path files = organisation.write(member, directory.resolve("crypto"));
-        Directories.delete(files.resolve("msp/keystore"));
+        MemberFiles files = organisation.write(member, directory.resolve("crypto"));
+        Directories.delete(files.key().getParent());
         return files;
     }
 
@@ -349,6 +323,10 @@ public final class Peer implements AutoCloseable {
     /** The peer's {@code peer.fileSystemPath}. */
     public Path dataDirectory() {
         return directory.resolve("data");
+    }
+
+    Endpoint endpoint() {
+        return endpoint;
     }
 
     String address() {

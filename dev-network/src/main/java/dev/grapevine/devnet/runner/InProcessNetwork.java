@@ -1,0 +1,65 @@
+package dev.grapevine.devnet.runner;
+
+import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.orderer.DevelopmentOrderer;
+import dev.grapevine.orderer.OrdererServer;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.proto.Endpoint;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.hyperledger.fabric.protos.common.Block;
+
+/** Runs the orderer of a network and any of its peers in this process. */
+public final class InProcessNetwork implements Closeable {
+    private final NodeResources resources;
+    private final OrdererServer server;
+    private final List<GossipPeer> peers = new CopyOnWriteArrayList<>();
+
+    /**
+     * Starts the orderer on the loopback interface, at the port of its first endpoint.
+     *
+     * @param state the directory in which the orderer gets a directory with its name
+     * @param channels the genesis blocks
+     * @param resources the threads of all nodes, which the caller closes after this network
+     */
+    public InProcessNetwork(NetworkDescription network, Path state, Collection<Block> channels, NodeResources resources)
+            throws IOException {
+        this.resources = resources;
+        this.server = OrdererServer.start(
+                network.orderer(),
+                state.resolve(network.orderer().name()),
+                new Endpoint(PeerSpec.LOOPBACK, network.ordering().endpoint().port()),
+                List.of(),
+                channels,
+                resources);
+    }
+
+    public DevelopmentOrderer orderer() {
+        return server.orderer();
+    }
+
+    /** Begins to start a peer. The peer stops with the network unless it has been stopped before. */
+    public CompletableFuture<?> start(GossipPeer peer) {
+        peers.add(peer);
+        return peer.start();
+    }
+
+    /** Stops all peers at the same time, and then the orderer. */
+    @Override
+    public void close() throws IOException {
+        try (server) {
+            Outcomes.await(
+                    CompletableFuture.allOf(peers.stream()
+                            .map(peer -> CompletableFuture.runAsync(peer::close, resources.control()))
+                            .toArray(CompletableFuture<?>[]::new)),
+                    "the peers to stop");
+        }
+    }
+}
