@@ -1,8 +1,4 @@
-/**
- * Whether a peer is well. {@link dev.grapevine.peer.health.HealthWatch} gathers facts on the node's loop, and {@code
- * PeerHealth} judges them: every check is a function of {@link dev.grapevine.peer.health.ChannelFacts}
- * alone.
- */
+/** Detects the conditions of replication, such as a stalled channel, and reports them to each channel's conditions. */
 @NullMarked
 package dev.grapevine.peer.health;
 
