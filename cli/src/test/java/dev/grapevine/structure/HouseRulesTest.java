@@ -156,6 +156,16 @@ class HouseRulesTest {
     }
 
     @Test
+    void onlyTheMemoryBudgetReadsTheHeapLimit() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("dev.grapevine.proto.memory", "dev.grapevine.cli..")
+                .should()
+                .callMethod(Runtime.class, "maxMemory")
+                .check(classes);
+    }
+
+    @Test
     void nobodyUsesTheCommand() {
         noClasses()
                 .that()

@@ -5,6 +5,7 @@ import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.memory.ParentBudget;
 import dev.grapevine.proto.time.WorkerQueue;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,9 @@ public final class NodeResources implements AutoCloseable {
     /** So many tasks for each processor run at once, not counting the long ones. */
     private static final int TASKS_OF_PROCESSOR = 3;
 
+    /** A peer needs half of this before it has any work. */
+    private static final long LEAST_MEMORY = 64L << 20;
+
     private final MemoryWatch memory;
     private final NettyThreads network;
     private final PoolThreads ofWorkers;
@@ -42,7 +46,7 @@ public final class NodeResources implements AutoCloseable {
     private final ThreadPoolExecutor workers;
     private final ServiceThreads services;
     private final ExecutorService control;
-    private final ProcessMemory heap = new ProcessMemory(Runtime.getRuntime().maxMemory());
+    private final ProcessMemory heap = new ProcessMemory(ParentBudget.ofProcess());
 
     private NodeResources(MemoryWatch memory, NettyThreads network, int workerThreads) {
         this.memory = memory;
@@ -92,6 +96,21 @@ public final class NodeResources implements AutoCloseable {
         Libraries.checkGrpc();
         MemoryWatch memory = new MemoryWatch();
         return new NodeResources(memory, NettyThreads.create(networkThreads, memory), workerThreads);
+    }
+
+    /**
+     * Sizes the memory budget as if the heap limit were {@code bytes}, which leaves the rest of the heap to the
+     * application. Direct buffers get a budget of the same size. All nodes of the JVM share the budget, whichever
+     * resources they use. Call this before creating any resources, because servers and pools are sized when they start.
+     *
+     * @throws IllegalArgumentException if the size is below 64 MiB or above the JVM's heap limit
+     */
+    public static void limitMemory(long bytes) {
+        if (bytes < LEAST_MEMORY || bytes > ParentBudget.maxHeap()) {
+            throw new IllegalArgumentException("the memory limit must be between 64 MiB and the heap limit of "
+                    + ParentBudget.maxHeap() + " bytes, not " + bytes + " bytes");
+        }
+        ParentBudget.ofProcess().resize(bytes);
     }
 
     /** Uses the given network threads, and closes them with the others. */

@@ -9,13 +9,16 @@ import dev.grapevine.node.health.BrokenInvariants;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.node.health.PoolWatch;
+import dev.grapevine.node.metrics.MemoryMeters;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.server.GossipServer;
 import dev.grapevine.node.storage.FileDataStorage;
 import dev.grapevine.node.storage.FileIncarnationStore;
 import dev.grapevine.node.storage.FileMembershipSnapshot;
 import dev.grapevine.proto.InnerMessages;
+import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.memory.ParentBudget;
 import dev.grapevine.proto.time.EventLoop;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -73,6 +76,8 @@ public final class NodeRuntime<P extends NodeParts> {
 
     private volatile @Nullable Running<P> running;
     private volatile boolean hasOpenedPort;
+    private volatile MemoryBudget memory = MemoryBudget.AMPLE;
+    private final MemoryMeters memoryMeters;
 
     private record Running<P>(P parts, GossipServer server, NodeChecks checks) {}
 
@@ -101,6 +106,7 @@ public final class NodeRuntime<P extends NodeParts> {
         this.resources = resources;
         this.meters = meters;
         this.assembly = assembly;
+        this.memoryMeters = new MemoryMeters(ParentBudget.ofProcess(), meters);
         this.invariants = new BrokenInvariants(Clock.systemUTC(), meters);
         this.loop = new EventLoop(
                 "grapevine-" + settings.discovery().endpoint(),
@@ -132,8 +138,9 @@ public final class NodeRuntime<P extends NodeParts> {
 
     private void build() throws IOException {
         life.atEnd(this::finishWork);
-        resources.memory().claim();
-        life.atEnd(resources.memory()::release);
+        ProcessMemory.NodeMemory claimed = resources.memory().claim();
+        memory = claimed;
+        life.atEnd(claimed::close);
         GrpcTransport transport = transport();
         P parts = assembly.build(this, transport);
         Member member = parts.member();
@@ -163,6 +170,8 @@ public final class NodeRuntime<P extends NodeParts> {
         life.atEnd(watch::stop);
         PoolWatch pools = new PoolWatch(loop, resources::loads);
         life.atEnd(loop.every(PoolWatch.INTERVAL, pools::sample)::cancel);
+        loop.execute(memoryMeters::report);
+        life.atEnd(loop.every(MemoryMeters.INTERVAL, memoryMeters::report)::cancel);
         ServerProbe probe = new ServerProbe(
                 server.address(), resources.netty(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
         life.atEnd(() -> leave(member));
@@ -224,7 +233,7 @@ public final class NodeRuntime<P extends NodeParts> {
                 new FileIncarnationStore(options.storage().resolve("incarnation")),
                 new FileMembershipSnapshot(options.storage().resolve("peers")),
                 new InnerMessages(INNER_MESSAGES),
-                resources.memory(),
+                memory,
                 meters);
     }
 

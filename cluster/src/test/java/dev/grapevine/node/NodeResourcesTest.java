@@ -3,6 +3,9 @@ package dev.grapevine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.proto.large.HeapNeed;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.ParentBudget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +38,21 @@ class NodeResourcesTest {
         assertThatThrownBy(() -> resources.workers().execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
         assertThatThrownBy(() -> resources.services().execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
         resources.close();
+    }
+
+    @Test
+    void anApplicationCanLimitTheMemoryOfAllAccounts() {
+        long limit = 64L << 20;
+        try {
+            NodeResources.limitMemory(limit);
+
+            assertThat(Account.CHAINCODE.quota().limit()).isEqualTo(limit / 4);
+            assertThat(HeapNeed.largestBlock()).isEqualTo(limit / 4);
+            assertThatThrownBy(() -> NodeResources.limitMemory(limit - 1)).hasMessageContaining("between 64 MiB and");
+            assertThatThrownBy(() -> NodeResources.limitMemory(Long.MAX_VALUE)).hasMessageContaining("heap limit");
+        } finally {
+            NodeResources.limitMemory(ParentBudget.maxHeap());
+        }
     }
 
     @Test

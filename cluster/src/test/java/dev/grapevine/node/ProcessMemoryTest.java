@@ -2,6 +2,11 @@ package dev.grapevine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.SharedBytes;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.ParentBudget;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProcessMemoryTest {
@@ -9,27 +14,45 @@ class ProcessMemoryTest {
 
     @Test
     void aSmallHeapHasFewerThreadsThatServeClients() {
-        assertThat(new ProcessMemory(64L << 20).serviceThreads()).isEqualTo(8);
-        assertThat(new ProcessMemory(512L << 20).serviceThreads()).isEqualTo(16);
-        assertThat(new ProcessMemory(8L << 30).serviceThreads()).isEqualTo(64);
+        assertThat(new ProcessMemory(new ParentBudget(64L << 20)).serviceThreads())
+                .isEqualTo(8);
+        assertThat(new ProcessMemory(new ParentBudget(512L << 20)).serviceThreads())
+                .isEqualTo(16);
+        assertThat(new ProcessMemory(new ParentBudget(8L << 30)).serviceThreads())
+                .isEqualTo(64);
     }
 
     @Test
     void followsFromTheLimitOfTheHeap() {
-        assertThat(new ProcessMemory(256 * MIB).ofEachKind()).isEqualTo(16 * MIB);
-        assertThat(new ProcessMemory(8192 * MIB).ofEachKind()).isEqualTo(128 * MIB);
+        assertThat(new ProcessMemory(new ParentBudget(256 * MIB)).claim().ofEachKind())
+                .isEqualTo(16 * MIB);
+        assertThat(new ProcessMemory(new ParentBudget(8192 * MIB)).claim().ofEachKind())
+                .isEqualTo(128 * MIB);
     }
 
     @Test
     void isDividedAmongTheNodesOfAProcess() {
-        ProcessMemory memory = new ProcessMemory(1024 * MIB);
-        for (int node = 0; node < 4; node++) {
-            memory.claim();
-        }
+        ProcessMemory memory = new ProcessMemory(new ParentBudget(1024 * MIB));
+        List<ProcessMemory.NodeMemory> nodes =
+                Stream.generate(memory::claim).limit(4).toList();
+        assertThat(nodes.get(0).ofEachKind()).isEqualTo(16 * MIB);
 
-        assertThat(memory.ofEachKind()).isEqualTo(16 * MIB);
-        memory.release();
-        memory.release();
-        assertThat(memory.ofEachKind()).isEqualTo(32 * MIB);
+        nodes.get(2).close();
+        nodes.get(3).close();
+        assertThat(nodes.get(0).ofEachKind()).isEqualTo(32 * MIB);
+    }
+
+    @Test
+    void aStoppedNodeHoldsNothingWhateverItsQueuesDoAfterwards() {
+        ParentBudget budget = new ParentBudget(256 * MIB);
+        ProcessMemory.NodeMemory node = new ProcessMemory(budget).claim();
+        SharedBytes waiting = new SharedBytes(node);
+        waiting.take(1000);
+        assertThat(budget.quota(Account.WAITING_BLOCKS).used()).isEqualTo(1000);
+
+        node.close();
+        waiting.release(300);
+
+        assertThat(budget.quota(Account.WAITING_BLOCKS).used()).isZero();
     }
 }

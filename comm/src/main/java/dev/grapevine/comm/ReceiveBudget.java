@@ -1,6 +1,8 @@
 package dev.grapevine.comm;
 
 import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -8,19 +10,20 @@ import java.util.Set;
 final class ReceiveBudget {
     private final MemoryBudget memory;
     private final Set<Runnable> waiting = new LinkedHashSet<>();
-    private long inWork;
+    private final Charge inWork;
 
     ReceiveBudget(MemoryBudget memory) {
         this.memory = memory;
+        this.inWork = memory.open(Account.GOSSIP_RECEIVED);
     }
 
     void take(int bytes) {
-        inWork += bytes;
+        inWork.add(bytes);
     }
 
     /** Gives bytes back, and lets those that waited for it try again, in the order in which they came. */
     void release(int bytes) {
-        inWork -= bytes;
+        inWork.release(bytes);
         while (hasRoom() && !waiting.isEmpty()) {
             Runnable first = waiting.iterator().next();
             waiting.remove(first);
@@ -29,12 +32,14 @@ final class ReceiveBudget {
     }
 
     boolean hasRoom() {
-        return inWork < memory.ofEachKind();
+        return inWork.bytes() < memory.ofEachKind();
     }
 
     /** Runs {@code resume} once there is room. */
     void await(Runnable resume) {
-        waiting.add(resume);
+        if (waiting.add(resume)) {
+            inWork.countRefusal();
+        }
     }
 
     void forget(Runnable resume) {

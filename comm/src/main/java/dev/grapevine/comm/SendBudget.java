@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,13 +19,13 @@ final class SendBudget {
 
     private final SharedBytes bytes;
     /** How often a payload waits; with another route it is the same. */
-    private final IdentityHashMap<ByteString, Charge> payloads = new IdentityHashMap<>();
+    private final IdentityHashMap<ByteString, Payload> payloads = new IdentityHashMap<>();
 
-    private static final class Charge {
+    private static final class Payload {
         final int bytes;
         int times;
 
-        Charge(int bytes) {
+        Payload(int bytes) {
             this.bytes = bytes;
         }
     }
@@ -32,33 +34,38 @@ final class SendBudget {
     private final Set<Runnable> waitingLinks = new LinkedHashSet<>();
 
     /** The bytes of large frames that the transport has not sent yet. It has a copy outside the heap for each link. */
-    private long inTransit;
+    private final Charge inTransit;
 
     SendBudget(MemoryBudget memory) {
         this.memory = memory;
-        this.bytes = new SharedBytes(memory);
+        this.bytes = new SharedBytes(memory, Account.GOSSIP_QUEUED);
+        this.inTransit = memory.open(Account.DEPARTING_FRAMES);
     }
 
     /**
-     * Whether a lane may take one more message.
+     * Returns whether a lane may take one more message, and counts a refusal otherwise.
      *
      * @param held bytes that wait there already
      */
     boolean hasRoom(SignedGossipMessage message, long held) {
-        return payloads.containsKey(payload(message))
+        boolean fits = payloads.containsKey(payload(message))
                 || held + message.size() + message.compressedSize() <= bytes.limit(held);
+        if (!fits) {
+            bytes.countRefusal();
+        }
+        return fits;
     }
 
     void add(SignedGossipMessage message) {
-        Charge charge = payloads.computeIfAbsent(
-                payload(message), plain -> new Charge(plain.size() + message.compressedSize()));
+        Payload charge = payloads.computeIfAbsent(
+                payload(message), plain -> new Payload(plain.size() + message.compressedSize()));
         if (charge.times++ == 0) {
             bytes.take(charge.bytes);
         }
     }
 
     void remove(SignedGossipMessage message) {
-        Charge charge = Objects.requireNonNull(payloads.get(payload(message)));
+        Payload charge = Objects.requireNonNull(payloads.get(payload(message)));
         if (--charge.times == 0) {
             payloads.remove(payload(message));
             bytes.release(charge.bytes);
@@ -67,16 +74,17 @@ final class SendBudget {
 
     /** Charges a large frame before the transport copies it. If there is no room, {@code resume} runs when there may be some. */
     boolean beginTransit(int size, Runnable resume) {
-        if (inTransit > 0 && inTransit + size > TRANSIT * memory.ofEachKind()) {
+        if (inTransit.bytes() > 0 && inTransit.bytes() + size > TRANSIT * memory.ofEachKind()) {
             waitingLinks.add(resume);
+            inTransit.countRefusal();
             return false;
         }
-        inTransit += size;
+        inTransit.add(size);
         return true;
     }
 
     void endTransit(int size) {
-        inTransit -= size;
+        inTransit.release(size);
         List<Runnable> resumed = List.copyOf(waitingLinks);
         waitingLinks.clear();
         resumed.forEach(Runnable::run);

@@ -2,6 +2,7 @@ package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.Workers;
 import java.util.ArrayDeque;
@@ -120,6 +121,8 @@ public final class BlockVerification {
         private static final long MIN_CHARGE_BYTES = 4096;
 
         private final Map<Name, VerifiedBlock> blocks = new LinkedHashMap<>();
+        private final long limit =
+                Math.min(MAX_BYTES, Account.CACHED_BLOCKS.quota().limit() / 2);
         private long bytes;
 
         @Nullable
@@ -129,7 +132,7 @@ public final class BlockVerification {
 
         void add(Name name, VerifiedBlock block) {
             bytes += charge(block) - charge(blocks.put(name, block));
-            while (bytes > MAX_BYTES) {
+            while (bytes > limit) {
                 bytes -= charge(blocks.remove(blocks.keySet().iterator().next()));
             }
         }

@@ -1,5 +1,9 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
+
 /**
  * The memory that a node may spend on behalf of other peers, in bytes. Four kinds have an equal amount each, so that no kind waits for
  * another: messages being read, messages waiting to be sent, blocks waiting for their turn, and blocks held for peers that may ask. The
@@ -21,5 +25,10 @@ public interface MemoryBudget {
     /** Whether somebody waits for memory that large blocks occupy. */
     default boolean isShort() {
         return false;
+    }
+
+    /** Opens a charge that lasts as long as the node. By default, it belongs to no process's budget. */
+    default Charge open(Account account) {
+        return Quota.separate(account, ofEachKind()).open();
     }
 }

@@ -1,5 +1,8 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+
 /**
  * The bytes of one kind that a node's queues hold together. Each may have as many as are free then: so the first leaves room for others, and
  * all get the same if they want it (the dynamic threshold of Choudhury and Hahne). Whoever must go on takes one thing more than it may. On the loop
@@ -7,18 +10,29 @@ package dev.grapevine.proto;
  */
 public final class SharedBytes {
     private final MemoryBudget budget;
-    private long taken;
+    private final Charge taken;
 
+    /** Creates the bytes of the blocks that wait for their commit. */
     public SharedBytes(MemoryBudget budget) {
+        this(budget, Account.WAITING_BLOCKS);
+    }
+
+    public SharedBytes(MemoryBudget budget, Account account) {
         this.budget = budget;
+        this.taken = budget.open(account);
     }
 
     public void take(long bytes) {
-        taken += bytes;
+        taken.add(bytes);
     }
 
     public void release(long bytes) {
-        taken -= bytes;
+        taken.release(bytes);
+    }
+
+    /** Counts a message or block that a queue has dropped for lack of memory. */
+    public void countRefusal() {
+        taken.countRefusal();
     }
 
     /** Returns {@link MemoryBudget#largestBlock}. */
@@ -28,6 +42,6 @@ public final class SharedBytes {
 
     /** How many bytes a queue may hold in all. */
     public long limit(long held) {
-        return Math.max(0, budget.ofEachKind() - (taken - held)) / 2;
+        return Shares.limit(budget.ofEachKind(), taken.bytes() - held);
     }
 }

@@ -27,6 +27,11 @@ public final class Shares<K> {
         return 1 + (bytes - 1) / BYTES_OF_PLACE;
     }
 
+    /** Returns how much of a capacity one holder may have, given the amount that all others hold. */
+    static long limit(long capacity, long others) {
+        return Math.max(0, capacity - others) / 2;
+    }
+
     /** Whether somebody may have more. */
     public boolean hasRoomFor(K one) {
         return hasRoomFor(one, 1);
@@ -35,7 +40,7 @@ public final class Shares<K> {
     /** Whether somebody may have so much more. */
     public boolean hasRoomFor(K one, long more) {
         long own = taken.getOrDefault(one, 0L);
-        return 2 * (own + more) <= capacity - (all - own);
+        return own + more <= limit(capacity, all - own);
     }
 
     public void enter(K one) {

@@ -113,6 +113,7 @@ final class PayloadBuffer {
         }
         makeRoomFor(block);
         if (!hasBytesFor(block)) {
+            memory.countRefusal();
             return Push.FULL;
         }
         add(block);
@@ -126,6 +127,7 @@ final class PayloadBuffer {
                 return;
             }
             remove(farthest.getKey());
+            memory.countRefusal();
             onEviction.run();
         }
     }

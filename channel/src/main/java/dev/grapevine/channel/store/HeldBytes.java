@@ -1,6 +1,8 @@
 package dev.grapevine.channel.store;
 
 import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -11,10 +13,11 @@ import java.util.Set;
 public final class HeldBytes {
     private final MemoryBudget memory;
     private final Set<Item> items = new LinkedHashSet<>();
-    private long bytes;
+    private final Charge held;
 
     public HeldBytes(MemoryBudget memory) {
         this.memory = memory;
+        this.held = memory.open(Account.CACHED_BLOCKS);
     }
 
     /** Whether large items should make room for a block that arrives or is read. */
@@ -35,7 +38,7 @@ public final class HeldBytes {
         /** Ends the item's claim on the memory. */
         public void release() {
             if (items.remove(this)) {
-                bytes -= size;
+                held.release(size);
             }
         }
     }
@@ -48,10 +51,11 @@ public final class HeldBytes {
     public Item hold(long size, Runnable forget) {
         Item item = new Item(size, forget);
         items.add(item);
-        bytes += size;
-        while (bytes > memory.ofEachKind() && items.size() > 1) {
+        held.add(size);
+        while (held.bytes() > memory.ofEachKind() && items.size() > 1) {
             Item oldest = items.iterator().next();
             oldest.release();
+            held.countRefusal();
             oldest.forget.run();
         }
         return item;

@@ -4,6 +4,8 @@ import dev.grapevine.comm.grpc.request.RequestSizes;
 import dev.grapevine.comm.grpc.request.RequestSpool;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.MethodDescriptor;
@@ -42,7 +44,7 @@ public final class Admission {
     private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
     private volatile @Nullable Channel held;
     private boolean holds;
-    private long servedBytes = AdmissionLimits.servedBytes();
+    private Quota served = Account.SERVED_REQUESTS.quota();
     private RequestSizes sizes;
 
     /** Tells a connection from others by its two addresses, as gRPC does not say which channel is whose. */
@@ -83,7 +85,7 @@ public final class Admission {
 
     /** Sets the bytes that the requests being served may take together. Call it before {@link #guard}. */
     void limitServed(long bytes) {
-        servedBytes = bytes;
+        served = Quota.separate(Account.SERVED_REQUESTS, bytes);
     }
 
     /** Has the next guarded server bind its port without accepting connections; callers wait until {@link #open}. */
@@ -116,7 +118,7 @@ public final class Admission {
                     return server;
                 })
                 .addTransportFilter(new Greeting())
-                .intercept(new ServiceLimit(Integer.MAX_VALUE, servedBytes))
+                .intercept(new ServiceLimit(Integer.MAX_VALUE, served))
                 .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS);
         RequestSpool spool = sizes.spool();
         if (spool != null) {

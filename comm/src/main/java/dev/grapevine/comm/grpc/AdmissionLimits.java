@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.grapevine.comm.TransportConfig;
+import dev.grapevine.proto.memory.Account;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
@@ -23,35 +24,26 @@ public record AdmissionLimits(
     /** Of what the process has; the rest is for peers, clients and ledgers. */
     private static final int SHARE = 4;
 
-    private static final int SHARE_OF_HEAP = 8;
-    /** As much as the heap's limit is there for buffers outside of it. */
-    private static final int SHARE_OF_BUFFERS = 4;
-
     /**
-     * 1,000 connections or a quarter of the file handles, 32 MiB or an eighth of the heap, unread answers of a quarter of the heap's size, 64 KiB
+     * 1,000 connections or a quarter of the file handles, 32 MiB of incomplete requests, the whole account of unread responses, 64 KiB
      * for an introduction, 30 s for a request, idle for a minute.
      */
     public static AdmissionLimits ofProcess() {
         return ofProcess(TransportConfig.DEFAULT_INCOMPLETE_REQUEST_BYTES);
     }
 
-    /** Returns the same limits with another size for incomplete requests, which still get no more than an eighth of the heap. */
+    /** Returns the same limits with another size for incomplete requests, which still get no more than their account. */
     public static AdmissionLimits ofProcess(long bytes) {
         long handles = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? system.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;
         return new AdmissionLimits(
                 (int) Math.max(1, Math.min(CONNECTIONS, handles / SHARE)),
-                Math.min(bytes, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP),
-                Runtime.getRuntime().maxMemory() / SHARE_OF_BUFFERS,
+                Math.min(bytes, Account.INCOMPLETE_REQUESTS.quota().limit()),
+                Account.UNREAD_RESPONSES.quota().limit(),
                 INTRODUCTION,
                 Duration.ofSeconds(30),
                 Duration.ofMinutes(1));
-    }
-
-    /** Returns the bytes for requests that are being served, which are enough for any request that the limits of a process admit. */
-    static long servedBytes() {
-        return Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP;
     }
 
     public AdmissionLimits withConnections(int changed) {

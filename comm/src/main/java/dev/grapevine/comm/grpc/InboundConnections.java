@@ -3,6 +3,8 @@ package dev.grapevine.comm.grpc;
 import dev.grapevine.comm.FairShare;
 import dev.grapevine.comm.grpc.request.RequestSizes;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +25,7 @@ final class InboundConnections {
     private final UnreadAnswers unread;
     private final JdkTlsFallback rareClients = new JdkTlsFallback();
     private final Set<InboundConnection> all = new LinkedHashSet<>();
-    private long held;
+    private final Charge held = Account.INCOMPLETE_REQUESTS.quota().open();
 
     private record Excess(InboundConnection connection, Rejection why) {}
 
@@ -44,7 +46,7 @@ final class InboundConnections {
 
     void enter(InboundConnection connection) {
         synchronized (this) {
-            held += all.add(connection) ? connection.held : 0;
+            held.add(all.add(connection) ? connection.held : 0);
         }
         keepLimits();
     }
@@ -52,7 +54,7 @@ final class InboundConnections {
     /** A connection is over; false if that was known. */
     synchronized boolean leave(InboundConnection connection) {
         boolean known = all.remove(connection);
-        held -= known ? connection.held : 0;
+        held.release(known ? connection.held : 0);
         return known;
     }
 
@@ -107,7 +109,7 @@ final class InboundConnections {
         synchronized (this) {
             connection.served += served;
             connection.held += bytes;
-            held += all.contains(connection) ? bytes : 0;
+            held.add(all.contains(connection) ? bytes : 0);
         }
         if (bytes > 0) {
             keepLimits();
@@ -126,13 +128,15 @@ final class InboundConnections {
     }
 
     private synchronized Optional<Excess> excess() {
-        if (held > limits.bytes()) {
+        if (held.bytes() > limits.bytes() || held.isExcessive()) {
+            held.countRefusal();
             return greediest(
                     InboundConnection::held,
                     new Rejection(
                             RequestSizes.REASON,
                             "the connection was the largest consumer of the " + limits.bytes()
-                                    + " bytes allowed for incomplete requests (peer.limits.incompleteRequestBytes); try again"));
+                                    + " bytes allowed for incomplete requests (peer.limits.incompleteRequestBytes),"
+                                    + " or of the part that the memory budget leaves under load; try again"));
         }
         return all.size() > limits.connections()
                         && all.stream()

@@ -2,6 +2,9 @@ package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -23,18 +26,21 @@ final class ServiceLimit implements ServerInterceptor {
     /** Bytes that gRPC takes of an answer before it says that the client reads none. */
     private static final int UNREAD = 32 << 10;
 
+    /** Requests up to this size are bounded by the concurrency limits alone, so that large requests cannot keep them out. */
+    private static final int FREE = 8 << 10;
+
     private final int limit;
     private final Semaphore free;
-    private final ServedBytes bytes;
+    private final Quota served;
 
     /** @param limit at least 1 */
     ServiceLimit(int limit) {
-        this(limit, Long.MAX_VALUE);
+        this(limit, Quota.separate(Account.SERVED_REQUESTS, Long.MAX_VALUE >> 8));
     }
 
     /** Also limits the bytes of the requests that are being served. */
-    ServiceLimit(int limit, long bytes) {
-        this.bytes = new ServedBytes(bytes);
+    ServiceLimit(int limit, Quota served) {
+        this.served = served;
         this.limit = limit;
         this.free = new Semaphore(limit);
     }
@@ -67,7 +73,7 @@ final class ServiceLimit implements ServerInterceptor {
     private final class Limited<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private final @Nullable InboundCall request;
         private final AtomicReference<Place> place = new AtomicReference<>(Place.NONE);
-        private final ServedBytes.Charge charge = bytes.open();
+        private final Charge charge = served.open();
 
         Limited(ServerCall<Q, A> call, @Nullable InboundCall request) {
             super(call);
@@ -85,14 +91,21 @@ final class ServiceLimit implements ServerInterceptor {
                 }
             }
             if (place.get() == Place.TAKEN && request != null) {
-                if (isBroadcast() || charge.raiseTo(request.arrived())) {
+                if (isBroadcast() || chargeFor(request.arrived())) {
                     request.serve();
                 } else {
                     leave();
-                    refuse(bytes.refusal());
+                    refuse("too many large requests: the requests being served may take " + served.limit()
+                            + " bytes together, which is an eighth of the heap, and less under load; try again");
                 }
             }
             return place.get() != Place.REFUSED;
+        }
+
+        /** A call may keep its request while it waits for a chaincode or a block. A stream is charged for its largest request. */
+        private boolean chargeFor(long size) {
+            long more = size - charge.bytes();
+            return size <= FREE || more <= 0 || charge.tryAdd(more);
         }
 
         /** An orderer passes each message on, and its streams stay open when they hold none. */

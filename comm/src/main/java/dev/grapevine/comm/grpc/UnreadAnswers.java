@@ -2,6 +2,8 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.FairShare;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,7 @@ import java.util.Optional;
 final class UnreadAnswers {
     private final long limit;
     private final Map<InboundCall, Answer> all = new LinkedHashMap<>();
-    private long bytes;
+    private final Charge held = Account.UNREAD_RESPONSES.quota().open();
 
     private record Answer(long bytes, long since) {}
 
@@ -28,7 +30,7 @@ final class UnreadAnswers {
         synchronized (this) {
             remove(request);
             all.put(request, new Answer(size, System.nanoTime()));
-            bytes += size;
+            held.add(size);
         }
         for (Optional<InboundCall> greedy = excess(); greedy.isPresent(); greedy = excess()) {
             greedy.get()
@@ -39,8 +41,11 @@ final class UnreadAnswers {
     }
 
     private synchronized Optional<InboundCall> excess() {
-        Optional<InboundCall> greedy =
-                bytes > limit ? FairShare.greediest(all.keySet(), InboundCall::host, this::bytesOf) : Optional.empty();
+        if (held.bytes() <= limit && !held.isExcessive()) {
+            return Optional.empty();
+        }
+        held.countRefusal();
+        Optional<InboundCall> greedy = FairShare.greediest(all.keySet(), InboundCall::host, this::bytesOf);
         greedy.ifPresent(this::remove);
         return greedy;
     }
@@ -53,7 +58,9 @@ final class UnreadAnswers {
     /** The client has read the pending answers, or the call is over. */
     synchronized void remove(InboundCall request) {
         Answer answer = all.remove(request);
-        bytes -= answer == null ? 0 : answer.bytes();
+        if (answer != null) {
+            held.release(answer.bytes());
+        }
     }
 
     /** Ends the calls whose clients have taken nothing for so many nanoseconds. */

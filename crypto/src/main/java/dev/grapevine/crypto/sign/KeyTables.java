@@ -1,6 +1,9 @@
 package dev.grapevine.crypto.sign;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import java.lang.ref.Cleaner;
 import java.security.interfaces.ECPublicKey;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,8 +27,6 @@ final class KeyTables {
     static final int GENERATOR_WIDTH = 13;
 
     private static final Logger LOG = LoggerFactory.getLogger(KeyTables.class);
-    private static final long MAX_BYTES = 32 << 20;
-    private static final int SHARE_OF_HEAP = 16;
 
     /** The account counts in hundredths of a verification by the native provider. Saving and waste are those of a signature outside a batch. */
     private static final int ALLOWANCE = 1;
@@ -56,6 +57,11 @@ final class KeyTables {
         }
     }
 
+    /** A provider is never closed, so its tables are charged until it is collected. The first table starts this thread. */
+    private static final class Release {
+        static final Cleaner CLEANER = Cleaner.create();
+    }
+
     private static final class Entry {
         final Multiples table;
         long lastUse;
@@ -75,6 +81,8 @@ final class KeyTables {
 
     private long credit = MAX_CREDIT;
 
+    private final Charge held = Account.SIGNATURE_TABLES.quota().open();
+
     /** @param capacity the number of keys that can have a table at the same time */
     KeyTables(int capacity, int width) {
         this.capacity = capacity;
@@ -83,7 +91,7 @@ final class KeyTables {
 
     /** Returns tables within this JVM's memory budget, or without any room if the system property switches them off. */
     static KeyTables withinBudget() {
-        long bytes = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
+        long bytes = Account.SIGNATURE_TABLES.quota().limit();
         boolean off = "false".equalsIgnoreCase(System.getProperty(PROPERTY));
         return new KeyTables(off ? 0 : (int) (bytes / Multiples.bytes(KEY_WIDTH)), KEY_WIDTH);
     }
@@ -161,13 +169,20 @@ final class KeyTables {
         if (credit < TABLE_COST || entries.containsKey(key.encoded)) {
             return;
         }
-        if (entries.size() == capacity) {
+        long bytes = Multiples.bytes(width);
+        if (entries.isEmpty()) {
+            Release.CLEANER.register(this, held::close);
+        } else if (entries.size() == capacity
+                || held.bytes() + bytes > Account.SIGNATURE_TABLES.quota().limit()) {
+            held.countRefusal();
             Map.Entry<ByteString, Entry> idlest = entries.entrySet().iterator().next();
             if (idlest.getValue().lastUse > key.firstSighting) {
                 return;
             }
             entries.remove(idlest.getKey());
+            held.release(bytes);
         }
+        held.add(bytes);
         credit -= TABLE_COST;
         entries.put(key.encoded, new Entry(new Multiples(TableCheck.point(key.key.getW()), width), now));
     }

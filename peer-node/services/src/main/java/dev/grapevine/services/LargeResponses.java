@@ -1,7 +1,9 @@
 package dev.grapevine.services;
 
-import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,15 +18,16 @@ public final class LargeResponses {
     /** The size from which a response is charged. A hundred listeners of an ordinary block of a few megabytes would exhaust a small peer. */
     public static final int CHARGED = 256 << 10;
 
-    private static final LargeResponses OF_PROCESS = new LargeResponses(HeapNeed.largestBlock(), System::nanoTime);
+    private static final LargeResponses OF_PROCESS =
+            new LargeResponses(Account.LARGE_RESPONSES.quota(), System::nanoTime);
 
-    private final long limit;
+    private final Quota quota;
     private final LongSupplier clock;
     private final List<Turn> turns = new ArrayList<>();
 
-    /** Creates a budget of so many bytes, with a clock in nanoseconds. */
-    public LargeResponses(long limit, LongSupplier clock) {
-        this.limit = limit;
+    /** Creates a budget with a clock in nanoseconds. */
+    public LargeResponses(Quota quota, LongSupplier clock) {
+        this.quota = quota;
         this.clock = clock;
     }
 
@@ -39,7 +42,7 @@ public final class LargeResponses {
 
     /** The bytes of all responses together. One response may be larger if it is alone. */
     public long limit() {
-        return limit;
+        return quota.limit();
     }
 
     /**
@@ -50,22 +53,23 @@ public final class LargeResponses {
      */
     public synchronized Optional<Turn> begin(long bytes, Duration longest) {
         long now = clock.getAsLong();
-        turns.removeIf(turn -> now - turn.end >= 0);
-        if (!turns.isEmpty() && turns.stream().mapToLong(turn -> turn.bytes).sum() + bytes > limit) {
+        turns.stream().filter(turn -> now - turn.end >= 0).toList().forEach(Turn::end);
+        Charge charge = quota.open();
+        if (!charge.tryAdd(bytes)) {
             return Optional.empty();
         }
-        Turn turn = new Turn(bytes, now + longest.toNanos());
+        Turn turn = new Turn(charge, now + longest.toNanos());
         turns.add(turn);
         return Optional.of(turn);
     }
 
     /** The charge of one response. */
     public final class Turn {
-        private final long bytes;
+        private final Charge charge;
         private final long end;
 
-        private Turn(long bytes, long end) {
-            this.bytes = bytes;
+        private Turn(Charge charge, long end) {
+            this.charge = charge;
             this.end = end;
         }
 
@@ -73,6 +77,7 @@ public final class LargeResponses {
         public void end() {
             synchronized (LargeResponses.this) {
                 turns.remove(this);
+                charge.close();
             }
         }
     }

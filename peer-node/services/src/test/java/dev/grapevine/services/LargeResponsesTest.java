@@ -2,6 +2,8 @@ package dev.grapevine.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +11,7 @@ class LargeResponsesTest {
     private static final Duration TURN = Duration.ofSeconds(10);
 
     private long now;
-    private final LargeResponses budget = new LargeResponses(100, () -> now);
+    private final LargeResponses budget = new LargeResponses(Quota.separate(Account.LARGE_RESPONSES, 100), () -> now);
 
     @Test
     void clientsTakeTurns() {

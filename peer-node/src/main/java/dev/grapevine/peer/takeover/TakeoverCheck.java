@@ -11,6 +11,7 @@ import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.shadow.Adoption;
 import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.memory.ParentBudget;
 import dev.grapevine.proto.settings.LedgerKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -194,7 +195,7 @@ public final class TakeoverCheck {
         } catch (RuntimeException | LinkageError e) {
             findings.add(Finding.wrong(Printable.reason(e), "", "The peer refuses to start until this is corrected."));
         }
-        long heap = Runtime.getRuntime().maxMemory();
+        long heap = ParentBudget.ofProcess().heap();
         if (heap < SMALL_HEAP) {
             findings.add(Finding.note(
                     "the heap is limited to " + (heap >> 20) + " MiB, which is enough only for a light load",

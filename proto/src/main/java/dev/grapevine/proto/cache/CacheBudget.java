@@ -1,6 +1,9 @@
 package dev.grapevine.proto.cache;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,45 +18,55 @@ public final class CacheBudget {
     /** The bytes of the objects around one entry, including its key. */
     static final int OVERHEAD = 200;
 
-    private static final int SHARE_OF_HEAP = 16;
-    private static final long MAX_BYTES = 128L << 20;
+    /** Under pressure the caches keep this fraction of their limit, because validation uses them too. */
+    private static final int KEPT_DIVISOR = 4;
 
     /** The budget of this process. */
-    public static final CacheBudget PROCESS =
-            new CacheBudget(Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
+    public static final CacheBudget PROCESS = new CacheBudget(Account.CACHES.quota());
 
-    private final long limit;
-    private final List<Charge> charges = new ArrayList<>();
+    private final Quota quota;
+    private final List<Entry> charges = new ArrayList<>();
     private final SplittableRandom random = new SplittableRandom(0);
-    private long bytes;
+    private final Charge held;
 
     /** A cache that nobody uses any more is collected with its values. Its charges stay until they are evicted. */
-    private record Charge(Reference<? extends Map<ByteString, ?>> cache, ByteString key, long bytes) {}
+    private record Entry(Reference<? extends Map<ByteString, ?>> cache, ByteString key, long bytes) {}
 
-    /** Creates a budget of so many bytes. */
-    public CacheBudget(long limit) {
-        this.limit = limit;
+    public CacheBudget(Quota quota) {
+        this.quota = quota;
+        this.held = quota.open();
+        quota.reclaimWith(this::shrink);
     }
 
     /** Makes room for an entry and adds it, unless the cache has its key already or it exceeds the whole budget. */
     synchronized <V> void add(Reference<Map<ByteString, V>> cache, ByteString key, V value, long valueBytes) {
         Map<ByteString, V> entries = cache.get();
         long charge = valueBytes + OVERHEAD;
+        long limit = quota.limit();
         if (entries == null || charge > limit || entries.containsKey(key)) {
             return;
         }
-        while (bytes + charge > limit) {
-            evict(random.nextInt(charges.size()));
-        }
-        charges.add(new Charge(cache, key, charge));
-        bytes += charge;
+        evictDownTo(limit - charge);
+        charges.add(new Entry(cache, key, charge));
+        held.add(charge);
         entries.put(key, value);
     }
 
+    private synchronized void shrink(long bytes) {
+        evictDownTo(Math.max(quota.limit() / KEPT_DIVISOR, held.bytes() - bytes));
+    }
+
+    private void evictDownTo(long bytes) {
+        while (held.bytes() > bytes) {
+            evict(random.nextInt(charges.size()));
+        }
+    }
+
     private void evict(int index) {
-        Charge evicted = charges.set(index, charges.get(charges.size() - 1));
+        Entry evicted = charges.set(index, charges.get(charges.size() - 1));
         charges.remove(charges.size() - 1);
-        bytes -= evicted.bytes();
+        held.release(evicted.bytes());
+        held.countRefusal();
         Map<ByteString, ?> entries = evicted.cache().get();
         if (entries != null) {
             entries.remove(evicted.key());

@@ -1,5 +1,6 @@
 package dev.grapevine.proto.large;
 
+import dev.grapevine.proto.memory.ParentBudget;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -16,14 +17,14 @@ public final class HeapNeed {
 
     private HeapNeed() {}
 
-    /** The size of the largest block that a process commits, if {@link Runtime#maxMemory} has this value. */
+    /** The size of the largest block that a process commits, if {@link ParentBudget#heap} has this value. */
     public static long largestBlock(long heap) {
         return heap / HEAP_PER_BLOCK;
     }
 
     /** The size of the largest block that this process commits. */
     public static long largestBlock() {
-        return largestBlock(Runtime.getRuntime().maxMemory());
+        return largestBlock(ParentBudget.ofProcess().heap());
     }
 
     /** Says that a block is too large, and names the heap that it needs. */

@@ -1,16 +1,22 @@
 package dev.grapevine.proto.large;
 
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.proto.memory.Quota;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The budget for the arrays that hold large blocks, which is half of the heap. It is safe to use from any thread.
+ * Allocates the arrays that hold large blocks, within the limit of {@link Account#LARGE_BLOCKS}. It is safe to use from any thread.
  *
  * <p>Every stage of a block's path keeps slices of one array, so only the garbage collector knows when the last of them is gone. An array is
  * therefore charged before it is allocated and until it is collected, and a request that finds no room runs the collector first. The JDK accounts
@@ -28,23 +34,32 @@ public final class LargeArrays {
 
     private static final long SHORTAGE_NANOS = Duration.ofSeconds(2).toNanos();
     private static final LargeArrays OF_PROCESS =
-            new LargeArrays(Runtime.getRuntime().maxMemory() / 2, System::nanoTime, System::gc);
+            new LargeArrays(ParentBudget.ofProcess(), System::nanoTime, System::gc);
 
-    private record Charge(WeakReference<byte[]> array, int size) {}
+    private record Held(WeakReference<byte[]> array, Charge charge) {}
 
-    private final long limit;
+    private final Quota commits;
+    private final Quota reads;
     private final LongSupplier clock;
     private final Runnable collector;
-    private final List<Charge> charges = new ArrayList<>();
-    private long nextCollection;
+    private final List<Held> arrays = new ArrayList<>();
+
+    /** Commits have their own backoff, so that the useless collections of clients do not delay them. */
+    private final Collector forCommits;
+
+    private final Collector forClients;
     private volatile long shortUntil;
 
-    LargeArrays(long limit, LongSupplier clock, Runnable collector) {
-        this.limit = limit;
+    LargeArrays(ParentBudget budget, LongSupplier clock, Runnable collector) {
+        this.commits = budget.quota(Account.LARGE_BLOCKS);
+        this.reads = budget.quota(Account.BLOCK_READS);
         this.clock = clock;
         this.collector = collector;
-        this.nextCollection = clock.getAsLong();
-        this.shortUntil = nextCollection;
+        this.shortUntil = clock.getAsLong();
+        this.forCommits = new Collector(shortUntil);
+        this.forClients = new Collector(shortUntil);
+        commits.reclaimWith(this::reclaim);
+        reads.reclaimWith(this::reclaim);
     }
 
     public static LargeArrays ofProcess() {
@@ -59,24 +74,49 @@ public final class LargeArrays {
 
     /** The bytes of all large arrays together. A larger array is always refused. */
     public long limit() {
-        return limit;
+        return commits.limit();
     }
 
-    /** Returns a new array, or null if the budget has no room for it now. */
+    /** Returns a new array for a block on its way to a commit, or null if the budget has no room for it now. */
     public byte @Nullable [] tryAllocate(int size) {
-        if (size < LARGE) {
-            return new byte[size];
+        return size < LARGE ? new byte[size] : tryAllocate(size, commits, forCommits);
+    }
+
+    /** Returns a new array for a large block that a client reads, or null if the budget has no room for it now. */
+    public byte @Nullable [] tryAllocateForClient(int size) {
+        return tryAllocate(size, reads, forClients);
+    }
+
+    private synchronized byte @Nullable [] tryAllocate(int size, Quota quota, Collector collecting) {
+        if (size > limit()) {
+            return null;
         }
-        synchronized (this) {
-            return size <= limit && (fits(size) || fitsAfterCollection(size)) ? allocate(size) : null;
+        Charge charge = quota.open();
+        if (!collecting.runUnless(() -> fits(size, quota))) {
+            charge.countRefusal();
+        } else if (charge.tryAdd(size)) {
+            return allocate(size, charge);
         }
+        shortUntil = clock.getAsLong() + SHORTAGE_NANOS;
+        return null;
     }
 
     /** Returns a new array even if the budget has no room. Others are then refused until it is gone. */
     public synchronized byte[] allocate(int size) {
-        byte[] array = new byte[size];
-        charges.add(new Charge(new WeakReference<>(array), size));
-        return array;
+        Charge charge = commits.open();
+        charge.add(size);
+        return allocate(size, charge);
+    }
+
+    private byte[] allocate(int size, Charge charge) {
+        try {
+            byte[] array = new byte[size];
+            arrays.add(new Held(new WeakReference<>(array), charge));
+            return array;
+        } catch (OutOfMemoryError e) {
+            charge.close();
+            throw e;
+        }
     }
 
     /** Whether somebody was refused a moment ago, so that caches should give up their large blocks. */
@@ -84,24 +124,58 @@ public final class LargeArrays {
         return clock.getAsLong() - shortUntil < 0;
     }
 
-    private boolean fits(int size) {
-        charges.removeIf(charge -> charge.array().refersTo(null));
-        return charges.stream().mapToLong(Charge::size).sum() + size <= limit;
+    /** Releases the charges of the arrays that have been collected. */
+    public synchronized void releaseCollected() {
+        for (Iterator<Held> all = arrays.iterator(); all.hasNext(); ) {
+            Held held = all.next();
+            if (held.array().refersTo(null)) {
+                held.charge().close();
+                all.remove();
+            }
+        }
     }
 
-    private boolean fitsAfterCollection(int size) {
-        long start = clock.getAsLong();
-        if (start - nextCollection >= 0) {
+    private long charged() {
+        return commits.used() + reads.used();
+    }
+
+    private boolean fits(int size, Quota quota) {
+        return charged() + size <= limit() && (quota.used() == 0 || quota.used() + size <= quota.limit());
+    }
+
+    private synchronized void reclaim(long bytes) {
+        long target = Math.max(0, charged() - bytes);
+        boolean unused = forClients.runUnless(() -> charged() <= target);
+    }
+
+    /** Runs the garbage collector, and backs off after a useless collection. */
+    private final class Collector {
+        private long next;
+
+        Collector(long next) {
+            this.next = next;
+        }
+
+        /** Collects garbage if a goal is not reached yet, and returns whether it is reached in the end. */
+        boolean runUnless(BooleanSupplier reached) {
+            releaseCollected();
+            long start = clock.getAsLong();
+            if (reached.getAsBoolean() || start - next < 0) {
+                return reached.getAsBoolean();
+            }
             WeakReference<Object> garbage = new WeakReference<>(new Object());
             collector.run();
-            // With -XX:+DisableExplicitGC only the allocation itself can start a collection.
-            if (!garbage.refersTo(null) || fits(size)) {
+            if (!garbage.refersTo(null)) {
+                // With -XX:+DisableExplicitGC only an allocation can start a collection, so no charge may prevent one.
+                arrays.forEach(held -> held.array().clear());
+            }
+            releaseCollected();
+            if (reached.getAsBoolean()) {
                 return true;
             }
             long end = clock.getAsLong();
-            nextCollection = end + REST_PER_COLLECTION * (end - start);
+            next = end + REST_PER_COLLECTION * (end - start);
+            return false;
         }
-        shortUntil = clock.getAsLong() + SHORTAGE_NANOS;
-        return false;
     }
 }

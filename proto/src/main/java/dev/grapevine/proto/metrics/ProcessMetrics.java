@@ -32,6 +32,28 @@ public final class ProcessMetrics {
             .describedAs("Expiry of a certificate of this node, in Unix time. The label is `enrollment`,"
                     + " `server-tls`, `operations-tls` or, for a separate client certificate, `client-tls`.");
 
+    public static final Metric<Gauge> MEMORY_BUDGET_USED_BYTES = SECTION.gauge("memory.budget_used_bytes")
+            .labels("area")
+            .describedAs("Bytes that count against the [parent budget](sizing.md#the-memory-budget). The area is `heap`"
+                    + " or `direct`. The `memory` metrics cover the whole process, and are updated every 5 s.");
+
+    public static final Metric<Gauge> MEMORY_BUDGET_LIMIT_BYTES = SECTION.gauge("memory.budget_limit_bytes")
+            .labels("area")
+            .describedAs("Limit of the parent budget, including the reserve for commits.");
+
+    public static final Metric<Gauge> MEMORY_ACCOUNT_USED_BYTES = SECTION.gauge("memory.account_used_bytes")
+            .labels("account")
+            .describedAs("Bytes that are charged to an account of the memory budget.");
+
+    public static final Metric<Gauge> MEMORY_ACCOUNT_LIMIT_BYTES = SECTION.gauge("memory.account_limit_bytes")
+            .labels("account")
+            .describedAs("Limit of an account of the memory budget.");
+
+    public static final Metric<Counter> MEMORY_ACCOUNT_REFUSALS = SECTION.counter("memory.account_refusals")
+            .labels("account")
+            .describedAs("Times that work was refused, delayed or evicted because an account or the parent budget was"
+                    + " full. Evictions are normal for `caches`, `cached_blocks` and `signature_tables`.");
+
     public static final Metric<Gauge> JVM_MEMORY_USED_BYTES =
             SECTION.gauge("jvm.memory_used_bytes").labels("area").describedAs("Memory in use, by area.");
 

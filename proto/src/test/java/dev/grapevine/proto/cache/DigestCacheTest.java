@@ -3,6 +3,8 @@ package dev.grapevine.proto.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +12,7 @@ class DigestCacheTest {
     private static final int ENTRY = 1_000;
     private static final int FIT = 100;
 
-    private final CacheBudget budget = new CacheBudget((long) FIT * ENTRY);
+    private final CacheBudget budget = new CacheBudget(Quota.separate(Account.CACHES, (long) FIT * ENTRY));
     private final DigestCache<Integer> one = new DigestCache<>(budget);
     private final DigestCache<Integer> other = new DigestCache<>(budget);
 

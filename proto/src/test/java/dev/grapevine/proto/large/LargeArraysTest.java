@@ -2,6 +2,9 @@ package dev.grapevine.proto.large;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.ParentBudget;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +16,8 @@ class LargeArraysTest {
 
     private long now;
     private int collections;
-    private final LargeArrays memory = new LargeArrays(2L * LARGE, () -> now, () -> {
+    private final ParentBudget budget = new ParentBudget(4L * LARGE);
+    private final LargeArrays memory = new LargeArrays(budget, () -> now, () -> {
         collections++;
         now += Duration.ofMillis(50).toNanos();
         System.gc();
@@ -37,6 +41,35 @@ class LargeArraysTest {
         now += Duration.ofSeconds(3).toNanos();
         assertThat(memory.tryAllocate(LARGE) != null).isTrue();
         assertThat(memory.isShort()).isFalse();
+    }
+
+    @Test
+    void readersLeaveRoomForTheLargestBlock() {
+        held[0] = memory.tryAllocateForClient(LARGE);
+
+        assertThat(held[0] != null).isTrue();
+        assertThat(memory.tryAllocateForClient(LARGE) == null).isTrue();
+        assertThat(memory.tryAllocate(LARGE) != null).isTrue();
+    }
+
+    @Test
+    void unreachableArraysAreCollectedBeforeAClientIsRefused() {
+        held[0] = memory.tryAllocate(2 * LARGE);
+        Charge client = budget.quota(Account.CHAINCODE).open();
+        assertThat(client.tryAdd(LARGE)).isFalse();
+
+        held[0] = null;
+        now += Duration.ofSeconds(3).toNanos();
+
+        assertThat(client.tryAdd(LARGE)).isTrue();
+    }
+
+    @Test
+    void refusesNothingIfTheCollectorCannotBeRun() {
+        LargeArrays uncollected = new LargeArrays(new ParentBudget(4L * LARGE), () -> now, () -> {});
+        held[0] = uncollected.tryAllocate(2 * LARGE);
+
+        assertThat(uncollected.tryAllocate(LARGE) != null).isTrue();
     }
 
     @Test

@@ -1,7 +1,10 @@
 package dev.grapevine.comm.grpc.request;
 
-import dev.grapevine.proto.large.HeapNeed;
+import static dev.grapevine.proto.memory.Account.ARRIVING_FRAMES;
+
 import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -19,13 +22,15 @@ public final class ArrivingFrames {
     /** The reason with which a stream is ended. */
     public static final String NO_ROOM = "too many large messages are arriving at once for this peer's memory";
 
-    private static final ArrivingFrames OF_PROCESS = new ArrivingFrames(HeapNeed.largestBlock());
+    private static final ArrivingFrames OF_PROCESS = new ArrivingFrames(ARRIVING_FRAMES.quota());
 
-    private final long limit;
+    private final Quota quota;
+    private final Charge held;
     private final Set<Account> large = new LinkedHashSet<>();
 
-    ArrivingFrames(long limit) {
-        this.limit = limit;
+    ArrivingFrames(Quota quota) {
+        this.quota = quota;
+        this.held = quota.open();
     }
 
     public static ArrivingFrames ofProcess() {
@@ -42,12 +47,23 @@ public final class ArrivingFrames {
             return true;
         }
         large.add(account);
-        return large.iterator().next().equals(account)
-                || large.stream().skip(1).mapToLong(other -> other.bytes.get()).sum() <= limit;
+        recount();
+        boolean admitted = large.iterator().next().equals(account)
+                || large.stream().skip(1).mapToLong(other -> other.bytes.get()).sum() <= quota.limit();
+        if (!admitted) {
+            held.countRefusal();
+        }
+        return admitted;
+    }
+
+    private void recount() {
+        held.add(large.stream().mapToLong(account -> account.bytes.get()).sum() - held.bytes());
     }
 
     private synchronized void release(Account account) {
-        large.remove(account);
+        if (large.remove(account)) {
+            recount();
+        }
     }
 
     /** The bytes of one stream's current message. */

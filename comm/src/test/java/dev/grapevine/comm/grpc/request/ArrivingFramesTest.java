@@ -3,6 +3,8 @@ package dev.grapevine.comm.grpc.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ArrivingFramesTest {
     private static final long LIMIT = 2L * LargeArrays.LARGE;
 
-    private final ArrivingFrames budget = new ArrivingFrames(LIMIT);
+    private final ArrivingFrames budget = new ArrivingFrames(Quota.separate(Account.ARRIVING_FRAMES, LIMIT));
     private final List<String> ended = new ArrayList<>();
 
     private ArrivingFrames.Account stream(String name, long bytes) {

@@ -43,7 +43,7 @@ public record ChaincodeDialer(NettyThreads network, StreamSettings streams) {
                         network)
                 // A message is only handed to the lane of its transaction, which needs no thread in between.
                 .directExecutor()
-                .maxInboundMessageSize(ChaincodeMessages.MAX_BYTES);
+                .maxInboundMessageSize(ChaincodeMessages.maxBytes());
         address.tls()
                 .map(ServiceAddress.Tls::domain)
                 .filter(domain -> !domain.isEmpty())

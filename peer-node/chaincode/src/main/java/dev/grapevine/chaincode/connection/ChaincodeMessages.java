@@ -2,6 +2,7 @@ package dev.grapevine.chaincode.connection;
 
 import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.proto.memory.Account;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
@@ -12,8 +13,9 @@ import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 public record ChaincodeMessages(MethodDescriptor.Marshaller<ChaincodeMessage> usual)
         implements MethodDescriptor.Marshaller<ChaincodeMessage> {
     /** Fabric's limit for a message, or less on a small heap, since gRPC holds a whole message before it can be charged. */
-    public static final int MAX_BYTES =
-            (int) Math.min(100 << 20, Runtime.getRuntime().maxMemory() / 8);
+    public static int maxBytes() {
+        return (int) Math.min(100 << 20, Account.CHAINCODE.quota().limit() / 2);
+    }
 
     public static MethodDescriptor<ChaincodeMessage, ChaincodeMessage> bounded(
             MethodDescriptor<ChaincodeMessage, ChaincodeMessage> method) {

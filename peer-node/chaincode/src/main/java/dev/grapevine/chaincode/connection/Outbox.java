@@ -1,6 +1,8 @@
 package dev.grapevine.chaincode.connection;
 
 import dev.grapevine.chaincode.conversation.FairLimit;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
@@ -25,6 +27,7 @@ public final class Outbox {
     /** Large messages have a share of their own, so that they leave room for the errors that replace them. */
     private final Object large = new Object();
 
+    private final Charge held = Account.CHAINCODE.quota().open();
     private boolean closed;
 
     public Outbox(Call call, FairLimit memory) {
@@ -50,7 +53,18 @@ public final class Outbox {
             call.write(message);
             return true;
         }
-        return memory.take(user, message.getSerializedSize()) && unsent.add(new Unsent(message, user));
+        int size = message.getSerializedSize();
+        boolean taken = user.equals(large) ? memory.take(user, size, held) : takeSmall(size);
+        return taken && unsent.add(new Unsent(message, user));
+    }
+
+    /** The parent budget is not asked, because the refusal of a small message ends the chaincode's stream. */
+    private boolean takeSmall(int size) {
+        boolean taken = memory.take(this, size);
+        if (taken) {
+            held.add(size);
+        }
+        return taken;
     }
 
     /** Sends as many waiting messages as the call accepts. */
@@ -64,6 +78,7 @@ public final class Outbox {
 
     private void refund(Unsent gone) {
         memory.give(gone.user(), gone.message().getSerializedSize());
+        held.release(gone.message().getSerializedSize());
     }
 
     public synchronized void close() {

@@ -1,5 +1,6 @@
 package dev.grapevine.chaincode.conversation;
 
+import dev.grapevine.proto.memory.Charge;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -28,6 +29,19 @@ public final class FairLimit {
         held.merge(user, amount, Long::sum);
         total += amount;
         return true;
+    }
+
+    /** Takes bytes for a user and adds them to a charge. Returns false, and takes nothing, if either has no room. */
+    public boolean take(Object user, long bytes, Charge charge) {
+        if (!take(user, bytes)) {
+            charge.countRefusal();
+            return false;
+        }
+        boolean charged = charge.tryAdd(bytes);
+        if (!charged) {
+            give(user, bytes);
+        }
+        return charged;
     }
 
     /** Gives back an amount that a user has taken. */

@@ -1,6 +1,8 @@
 package dev.grapevine.chaincode.conversation;
 
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 
 /** The memory that a chaincode makes this peer hold for one proposal. Once a charge has failed, all further charges fail. Safe from any thread. */
 public final class MemoryAccount implements AutoCloseable {
@@ -9,7 +11,7 @@ public final class MemoryAccount implements AutoCloseable {
 
     private final FairLimit limit;
     private final PackageId chaincode;
-    private long held;
+    private final Charge held = Account.CHAINCODE.quota().open();
     private boolean exhausted;
 
     /** Ends the transaction, unlike an {@code EndorsementException}, which the chaincode is told and may ignore. */
@@ -19,8 +21,8 @@ public final class MemoryAccount implements AutoCloseable {
         ExceededException(PackageId chaincode) {
             super(
                     "the transactions of chaincode " + chaincode
-                            + " exceed this peer's memory quota for one chaincode; use pagination and smaller writes,"
-                            + " or give the peer a larger heap",
+                            + " exceed this peer's memory quota for one chaincode, which is smaller under load; try again,"
+                            + " use pagination and smaller writes, or give the peer a larger heap",
                     null,
                     false,
                     false);
@@ -40,23 +42,22 @@ public final class MemoryAccount implements AutoCloseable {
      */
     synchronized long charge(int bytes) {
         long amount = (long) bytes + OVERHEAD;
-        exhausted = exhausted || !limit.take(chaincode, amount);
+        exhausted = exhausted || !limit.take(chaincode, amount, held);
         if (exhausted) {
             throw new ExceededException(chaincode);
         }
-        held += amount;
         return amount;
     }
 
     synchronized void refund(long amount) {
-        long returned = Math.min(amount, held);
-        held -= returned;
+        long returned = Math.min(amount, held.bytes());
+        held.release(returned);
         limit.give(chaincode, returned);
     }
 
     @Override
     public synchronized void close() {
-        refund(held);
+        refund(held.bytes());
         exhausted = true;
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.conversation;
 
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.memory.Account;
 import java.time.Duration;
 
 /**
@@ -9,15 +10,15 @@ import java.time.Duration;
  * @param memory the bytes that chaincodes can make the peer hold
  */
 public record StreamSettings(Protocol protocol, FairLimit memory, Meters meters, Pings pings) {
-    private static final int SHARE_OF_HEAP = 4;
 
     public StreamSettings(Protocol protocol, FairLimit memory, Meters meters) {
         this(protocol, memory, meters, Pings.outlasting(Duration.ZERO));
     }
 
-    /** A quarter of the heap for all chaincodes, of which one chaincode can take half. */
+    /** Returns settings with which one chaincode can take half of {@link Account#CHAINCODE}. */
     public static StreamSettings of(Protocol protocol, Meters meters) {
-        return new StreamSettings(protocol, new FairLimit(Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP, 1), meters);
+        return new StreamSettings(
+                protocol, new FairLimit(Account.CHAINCODE.quota().limit(), 1), meters);
     }
 
     public StreamSettings withPings(Pings changed) {

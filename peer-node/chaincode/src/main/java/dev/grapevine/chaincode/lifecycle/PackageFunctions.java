@@ -9,6 +9,7 @@ import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.proposal.SpooledPackage;
 import dev.grapevine.comm.grpc.request.SpooledFile;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.memory.ParentBudget;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,7 @@ record PackageFunctions(Installer installer, ChannelDefinitions definitions) {
     GetInstalledChaincodePackageResult get(GetInstalledChaincodePackageArgs arguments) {
         PackageId id = new PackageId(arguments.getPackageId());
         long size = installer.packages().archive(id).map(Archive.Packed::size).orElse(0L);
-        long largest = Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP;
+        long largest = ParentBudget.ofProcess().heap() / SHARE_OF_HEAP;
         if (size > largest) {
             throw new EndorsementException(
                     "the package has " + size + " bytes, and this peer sends packages of at most " + largest

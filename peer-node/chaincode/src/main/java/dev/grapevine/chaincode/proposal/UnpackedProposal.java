@@ -6,6 +6,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.large.Ropes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -108,10 +109,9 @@ public record UnpackedProposal(
                 channel,
                 creator,
                 header,
-                ChaincodeProposalPayload.newBuilder()
+                Ropes.of(ChaincodeProposalPayload.newBuilder()
                         .setInput(payload.getInput())
-                        .build()
-                        .toByteString(),
+                        .build()),
                 payload.getTransientMapCount() > 0,
                 spooled);
     }

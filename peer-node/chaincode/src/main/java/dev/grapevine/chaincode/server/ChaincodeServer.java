@@ -120,7 +120,7 @@ public final class ChaincodeServer implements AutoCloseable {
         NettyServerBuilder builder = ServerChannels.at(socket, network)
                 // A message is only handed to the lane of its transaction, which needs no thread in between.
                 .directExecutor()
-                .maxInboundMessageSize(ChaincodeMessages.MAX_BYTES)
+                .maxInboundMessageSize(ChaincodeMessages.maxBytes())
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .maxConnectionIdle(PING_SECONDS, TimeUnit.SECONDS)

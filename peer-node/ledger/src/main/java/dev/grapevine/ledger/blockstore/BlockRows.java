@@ -56,6 +56,13 @@ final class BlockRows {
 
     private record Written(long number, WeakReference<byte[]> block) {}
 
+    /** Decides which account is charged for a large block, and whether it may be overdrawn. */
+    private enum Reader {
+        CLIENT,
+        LEDGER,
+        OVERDUE_LEDGER
+    }
+
     BlockRows(ChannelDatabase database) {
         this.database = database;
     }
@@ -141,11 +148,11 @@ final class BlockRows {
                 return size < 0 ? Optional.empty() : Optional.of(expand(number, Arrays.copyOf(start, size)));
             }
         }
-        return read(number, size);
+        return read(number, size, Reader.CLIENT);
     }
 
-    private Optional<byte[]> read(long number, int size) {
-        return size < LargeArrays.LARGE ? readUncharged(number) : readLarge(number, size, false);
+    private Optional<byte[]> read(long number, int size, Reader reader) {
+        return size < LargeArrays.LARGE ? readUncharged(number) : readLarge(number, size, reader);
     }
 
     private Optional<byte[]> readUncharged(long number) {
@@ -174,35 +181,34 @@ final class BlockRows {
     Optional<byte[]> awaitRead(long number) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
-                return read(number, largeSize(number));
+                return read(number, largeSize(number), Reader.LEDGER);
             } catch (MemoryShortException e) {
                 LockSupport.parkNanos(LargeArrays.RETRY.toNanos());
             }
         }
-        return readLarge(number, largeSize(number), true);
+        return readLarge(number, largeSize(number), Reader.OVERDUE_LEDGER);
     }
 
     /** The database is held first, because some callers hold it already and a reopening would otherwise deadlock with them. */
-    private Optional<byte[]> readLarge(long number, int size, boolean overdraw) {
+    private Optional<byte[]> readLarge(long number, int size, Reader reader) {
         return database.use(open -> {
             reading.lock();
             try {
-                return readLarge(open, number, size, overdraw);
+                return readLarge(open, number, size, reader);
             } finally {
                 reading.unlock();
             }
         });
     }
 
-    private Optional<byte[]> readLarge(RocksTables open, long number, int size, boolean overdraw)
-            throws RocksDBException {
+    private Optional<byte[]> readLarge(RocksTables open, long number, int size, Reader reader) throws RocksDBException {
         shared.values().removeIf(gone -> gone.refersTo(null));
         WeakReference<byte[]> known = shared.get(number);
         byte[] inMemory = known == null ? null : known.get();
         if (inMemory != null) {
             return Optional.of(inMemory);
         }
-        byte[] row = allocate(number, size, overdraw);
+        byte[] row = allocate(number, size, reader);
         int found = open.db().get(open.of(Table.BLOCKS), Keys.number(number), row);
         if (found != size) {
             // The block was pruned, or an earlier version has stored it again with other signatures after a rollback.
@@ -212,16 +218,20 @@ final class BlockRows {
         return Optional.of(row);
     }
 
-    private static byte[] allocate(long number, int size, boolean overdraw) {
+    private static byte[] allocate(long number, int size, Reader reader) {
         LargeArrays memory = LargeArrays.ofProcess();
         if (size > memory.limit()) {
             throw new ReadRefusedException(HeapNeed.tooLarge(number, size, HeapNeed.largestBlock()));
         }
-        byte[] row = overdraw ? memory.allocate(size) : memory.tryAllocate(size);
+        byte[] row = switch (reader) {
+            case CLIENT -> memory.tryAllocateForClient(size);
+            case LEDGER -> memory.tryAllocate(size);
+            case OVERDUE_LEDGER -> memory.allocate(size);
+        };
         if (row == null) {
-            throw new MemoryShortException("other large blocks occupy the " + memory.limit()
-                    + " bytes allowed for them, which is half of the heap, and block " + number + " needs " + size
-                    + "; try again");
+            throw new MemoryShortException(
+                    "other large blocks or requests occupy the bytes allowed for reading blocks, and block " + number
+                            + " needs " + size + "; try again");
         }
         return row;
     }

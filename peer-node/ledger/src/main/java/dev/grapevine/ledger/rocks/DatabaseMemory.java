@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.proto.memory.ParentBudget;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -44,8 +45,8 @@ final class DatabaseMemory {
 
     /** Made when the first database is opened, by when RocksDB's library is there; never closed. */
     private static final class OfProcess {
-        private static final DatabaseMemory MEMORY = new DatabaseMemory(
-                Math.max(LEAST_CACHE, Math.min(MOST_CACHE, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP)));
+        private static final DatabaseMemory MEMORY = new DatabaseMemory(Math.max(
+                LEAST_CACHE, Math.min(MOST_CACHE, ParentBudget.ofProcess().heap() / SHARE_OF_HEAP)));
     }
 
     Cache cache() {

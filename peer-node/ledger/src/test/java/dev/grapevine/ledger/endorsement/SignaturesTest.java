@@ -12,6 +12,8 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.proto.cache.CacheBudget;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,8 +28,8 @@ class SignaturesTest {
     private final List<SignedData> four = Stream.of(PEER1, PEER2, ADMIN1, CLIENT)
             .map(member -> new SignedData(member.serialized(), MESSAGE, member.sign(MESSAGE)))
             .toList();
-    private final Signatures signatures =
-            new Signatures(new HandmadeChannel().config().msps(), new CacheBudget(200L * CAPACITY));
+    private final Signatures signatures = new Signatures(
+            new HandmadeChannel().config().msps(), new CacheBudget(Quota.separate(Account.CACHES, 200L * CAPACITY)));
 
     private List<Signer> signers(List<SignedData> signed) {
         return signatures.signers(signed, new SignatureBatch()).get();

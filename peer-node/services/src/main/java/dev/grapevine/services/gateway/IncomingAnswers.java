@@ -1,6 +1,8 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.comm.FairShare;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -13,20 +15,18 @@ import java.util.Set;
  * largest answer of the node that sends most is given up, as {@link FairShare} says. Safe from any thread.
  */
 final class IncomingAnswers {
-    private static final int SHARE_OF_HEAP = 4;
 
     private final long limit;
     private final Set<Answer> coming = new LinkedHashSet<>();
-    private long bytes;
+    private final Charge held = Account.GATEWAY_RESPONSES.quota().open();
 
     /** @param limit in bytes */
     IncomingAnswers(long limit) {
         this.limit = limit;
     }
 
-    /** Room for as much as a quarter of the heap. */
     static IncomingAnswers ofProcess() {
-        return new IncomingAnswers(Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
+        return new IncomingAnswers(Account.GATEWAY_RESPONSES.quota().limit());
     }
 
     /**
@@ -46,16 +46,19 @@ final class IncomingAnswers {
     private synchronized Optional<Answer> add(Answer answer, long more) {
         coming.add(answer);
         answer.size += more;
-        bytes += more;
-        Optional<Answer> greedy =
-                bytes > limit ? FairShare.greediest(coming, each -> each.address, each -> each.size) : Optional.empty();
+        held.add(more);
+        if (held.bytes() <= limit && !held.isExcessive()) {
+            return Optional.empty();
+        }
+        held.countRefusal();
+        Optional<Answer> greedy = FairShare.greediest(coming, each -> each.address, each -> each.size);
         greedy.ifPresent(this::remove);
         return greedy;
     }
 
     private synchronized void remove(Answer answer) {
         if (coming.remove(answer)) {
-            bytes -= answer.size;
+            held.release(answer.size);
             // More of the answer may still arrive before the call has ended.
             answer.size = 0;
         }

@@ -3,6 +3,8 @@ package dev.grapevine.services.endorser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.services.LargeResponses;
 import io.grpc.Context;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class BlockAnswerTest {
     private static final int BLOCK = 1 << 20;
 
-    private final LargeResponses budget = new LargeResponses(2 * BLOCK, () -> 0);
+    private final LargeResponses budget =
+            new LargeResponses(Quota.separate(Account.LARGE_RESPONSES, 2 * BLOCK), () -> 0);
 
     @AutoClose
     private final Context.CancellableContext first = Context.ROOT.withCancellation();

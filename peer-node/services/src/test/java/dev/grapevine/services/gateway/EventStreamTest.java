@@ -8,6 +8,8 @@ import dev.grapevine.ledger.access.ChaincodeEvent;
 import dev.grapevine.ledger.access.CommittedBlock;
 import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.MemoryChain;
 import dev.grapevine.services.deliver.AuthorisedReader;
@@ -59,7 +61,8 @@ class EventStreamTest {
 
     @Test
     void largeEventsWaitForTheirTurnAndRepeatNothing() {
-        LargeResponses budget = new LargeResponses(LargeResponses.CHARGED, () -> 0);
+        LargeResponses budget =
+                new LargeResponses(Quota.separate(Account.LARGE_RESPONSES, LargeResponses.CHARGED), () -> 0);
         LargeResponses.Turn other = budget.begin(1, Duration.ofSeconds(1)).orElseThrow();
         SignedData caller = new SignedData(ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY);
 

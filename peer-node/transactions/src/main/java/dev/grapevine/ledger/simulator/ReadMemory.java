@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.simulator;
 
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -10,33 +13,38 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The memory in which readers load and parse large values. It is granted in the order of the requests, and is held only while a thread computes,
- * so every request is granted soon. A request for more than the capacity is granted when nobody else holds any. Safe from any thread.
+ * so every request is granted soon. A request for more than the capacity is granted when nobody else holds any. A request is
+ * refused if the parent budget has no room although no other reader holds any. Safe from any thread.
  */
 final class ReadMemory {
     /** All peers in a process share its heap. */
-    static final ReadMemory OF_HEAP = new ReadMemory(Runtime.getRuntime().maxMemory() / 4);
+    static final ReadMemory OF_HEAP = new ReadMemory(Account.VALUE_READS.quota());
 
-    private final long capacity;
+    private final Quota quota;
     private final Set<Grant> waiting = new LinkedHashSet<>();
     private final ReentrantLock lock = new ReentrantLock();
-    private long granted;
 
-    private ReadMemory(long capacity) {
-        this.capacity = capacity;
+    ReadMemory(Quota quota) {
+        this.quota = quota;
     }
 
     /** A request, which must be {@linkplain #release released} once whether or not it has been granted. */
     static final class Grant {
         final long bytes;
+
+        /** Completes with whether the request has been granted. */
         final CompletableFuture<Boolean> ready = new CompletableFuture<>();
 
-        private Grant(long bytes) {
+        private final Charge charge;
+
+        private Grant(long bytes, Charge charge) {
             this.bytes = bytes;
+            this.charge = charge;
         }
     }
 
     Grant request(long bytes) {
-        Grant grant = new Grant(Math.min(bytes, capacity));
+        Grant grant = new Grant(Math.min(bytes, quota.limit()), quota.open());
         lock.lock();
         try {
             waiting.add(grant);
@@ -49,13 +57,14 @@ final class ReadMemory {
 
     /** Whether a grant is enough for a request of this size. */
     boolean covers(Grant grant, long bytes) {
-        return grant.bytes >= Math.min(bytes, capacity);
+        return grant.bytes >= Math.min(bytes, quota.limit());
     }
 
     void release(Grant grant) {
         lock.lock();
         try {
-            granted -= waiting.remove(grant) ? 0 : grant.bytes;
+            waiting.remove(grant);
+            grant.charge.close();
         } finally {
             lock.unlock();
         }
@@ -69,15 +78,15 @@ final class ReadMemory {
         try {
             for (Iterator<Grant> queue = waiting.iterator(); queue.hasNext(); queue.remove()) {
                 Grant next = queue.next();
-                if (granted + next.bytes > capacity) {
+                if (quota.used() + next.bytes > quota.limit()
+                        || (!next.charge.tryAdd(next.bytes) && quota.used() > 0)) {
                     break;
                 }
-                granted += next.bytes;
                 served.add(next);
             }
         } finally {
             lock.unlock();
         }
-        served.forEach(grant -> grant.ready.complete(true));
+        served.forEach(grant -> grant.ready.complete(grant.charge.bytes() > 0));
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.simulator;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.proto.memory.ParentBudget;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,6 @@ public final class ReadTurns {
     /** A value is held as a row, an entry and a text, with an outline of four times its size or its decoded strings, and then as a result. */
     private static final long COPIES = 10;
 
-    private static final long HEAP = Runtime.getRuntime().maxMemory();
-
     /** Null between two turns. */
     private @Nullable BooleanSupplier abandoned;
 
@@ -34,7 +33,7 @@ public final class ReadTurns {
      *
      * @param isAbandoned whether nobody waits for the result any more
      * @throws RetryLaterException if the work needs memory that others hold; cursors keep their positions
-     * @throws ReadRefusedException if a value is too large for the heap, or the work is abandoned
+     * @throws ReadRefusedException if a value is too large for the heap or for the memory that is left, or the work is abandoned
      */
     public <T> T run(BooleanSupplier isAbandoned, Supplier<T> work) {
         abandoned = isAbandoned;
@@ -65,6 +64,12 @@ public final class ReadTurns {
             waits = true;
             throw new RetryLaterException("other reads hold the memory for large values", room.ready);
         }
+        if (!room.ready.getNow(false)) {
+            release();
+            throw new ReadRefusedException(
+                    "the calls in progress exhaust this peer's memory quota for clients, and a value of " + size
+                            + " bytes cannot be read; try again, or give the peer a larger heap");
+        }
     }
 
     /** Must be called before a value is parsed. */
@@ -75,9 +80,10 @@ public final class ReadTurns {
     }
 
     private static void requireShare(String what, int size, int share) {
-        if (size > HEAP / share) {
+        long limit = ParentBudget.ofProcess().heap() / share;
+        if (size > limit) {
             throw new ReadRefusedException(what + " of " + size + " bytes is too large to read: the limit is 1/" + share
-                    + " of this peer's heap, or " + HEAP / share + " bytes; give the peer a larger heap");
+                    + " of this peer's heap, or " + limit + " bytes; give the peer a larger heap");
         }
     }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -48,6 +49,8 @@ final class PressureRun implements AutoCloseable {
     private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(30);
     private static final Pattern HEIGHT = Pattern.compile("(?m)^ledger_validated_height\\S* (\\S+)$");
 
+    private static final Pattern MEMORY = Pattern.compile("(?m)^memory_\\w+_used_bytes\\{\\w+=\"(\\w+)\"} (\\S+)$");
+
     private final Peer peer;
     private final Scale scale;
     private final SplittableRandom random;
@@ -57,6 +60,7 @@ final class PressureRun implements AutoCloseable {
     private final List<Client> connections;
     private final Map<Integer, Client> identities = new ConcurrentHashMap<>();
     private final Map<Integer, User> users = new ConcurrentHashMap<>();
+    private final Map<String, Long> peakMebibytes = new ConcurrentSkipListMap<>();
     private final long start = System.nanoTime();
 
     /** The amount of data, as {@link Calls} describes it, and the numbers of connections and certificates that the identities share. */
@@ -178,7 +182,12 @@ final class PressureRun implements AutoCloseable {
     }
 
     private long height() throws IOException {
-        Matcher height = HEIGHT.matcher(peer.operations("GET", "/metrics").body());
+        String metrics = peer.operations("GET", "/metrics").body();
+        MEMORY.matcher(metrics)
+                .results()
+                .forEach(used ->
+                        peakMebibytes.merge(used.group(1), (long) Double.parseDouble(used.group(2)) >> 20, Math::max));
+        Matcher height = HEIGHT.matcher(metrics);
         if (!height.find()) {
             throw new AssertionError("the peer's metrics lack its height");
         }
@@ -187,12 +196,13 @@ final class PressureRun implements AutoCloseable {
 
     private void report() {
         System.out.printf(
-                "pressure %6.1f s  %d identities, %d blocks, longest pause %d ms, %s%n",
+                "pressure %6.1f s  %d identities, %d blocks, longest pause %d ms, %s, peaks in MiB %s%n",
                 (System.nanoTime() - start) / 1e9,
                 identities.size(),
                 peer.network().orderer().height(),
                 longestPause().toMillis(),
-                outcomes);
+                outcomes,
+                peakMebibytes);
     }
 
     Duration longestPause() {

@@ -1,0 +1,58 @@
+package dev.grapevine.chaincode.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.conversation.FairLimit;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.proto.memory.Quota;
+import java.util.stream.IntStream;
+import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.junit.jupiter.api.Test;
+
+class OutboxTest {
+    private final FairLimit limit = new FairLimit(1 << 20, 1);
+    private final Outbox outbox = new Outbox(new NeverReady(), limit);
+
+    private static final class NeverReady implements Outbox.Call {
+        @Override
+        public boolean isReady() {
+            return false;
+        }
+
+        @Override
+        public void write(ChaincodeMessage message) {
+            throw new AssertionError("the call is not ready");
+        }
+
+        @Override
+        public void finish() {}
+    }
+
+    private static ChaincodeMessage message(int size) {
+        return ChaincodeMessage.newBuilder()
+                .setPayload(ByteString.copyFrom(new byte[size]))
+                .build();
+    }
+
+    @Test
+    void aFullParentBudgetRefusesOnlyLargeMessages() {
+        Quota quota = Account.CHAINCODE.quota();
+        long before = quota.used();
+        try (Charge others = Account.QUERY_PAGES.quota().open()) {
+            others.add(ParentBudget.ofProcess().heap());
+
+            assertThat(outbox.offerLarge(message(100_000))).isFalse();
+            assertThat(IntStream.range(0, 100).allMatch(any -> outbox.offer(message(1_000))))
+                    .isTrue();
+        }
+        assertThat(quota.used() - before).isEqualTo(limit.total()).isGreaterThan(100_000);
+
+        outbox.close();
+
+        assertThat(quota.used()).isEqualTo(before);
+        assertThat(limit.total()).isZero();
+    }
+}
