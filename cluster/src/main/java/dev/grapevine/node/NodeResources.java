@@ -6,16 +6,15 @@ import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.proto.time.Pool;
 import dev.grapevine.proto.time.WorkerQueue;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 @PublicApi
 public final class NodeResources implements AutoCloseable {
-    private static final Duration IDLE = Duration.ofSeconds(30);
 
     /** Longer than a step of a call takes on busy processors, and shorter than a few reads from a slow disk. */
     private static final Duration BRIEF_TASK = Duration.ofMillis(1);
@@ -51,23 +49,20 @@ public final class NodeResources implements AutoCloseable {
     private NodeResources(MemoryWatch memory, NettyThreads network, int workerThreads) {
         this.memory = memory;
         this.network = network;
-        this.ofWorkers = new PoolThreads(daemons("grapevine-worker"));
-        this.ofServices = new PoolThreads(daemons("grapevine-service"));
-        this.workers = new ThreadPoolExecutor(
-                workerThreads, workerThreads, IDLE.toSeconds(), TimeUnit.SECONDS, new WorkerQueue(), ofWorkers);
-        workers.allowCoreThreadTimeOut(true);
+        this.ofWorkers = new PoolThreads(watched(Pool.WORKER));
+        this.ofServices = new PoolThreads(watched(Pool.SERVICE));
+        this.workers = Pool.WORKER.fixed(workerThreads, new WorkerQueue(), ofWorkers);
         int processors = Runtime.getRuntime().availableProcessors();
         List<ServiceThreads.Stage> stages = List.of(
                 new ServiceThreads.Stage(processors, BRIEF_TASK),
                 new ServiceThreads.Stage(TASKS_OF_PROCESSOR * processors, LONG_TASK));
-        this.services = new ServiceThreads(new ServiceThreads.Limits(stages, heap.serviceThreads()), IDLE, ofServices);
-        this.control = Executors.newCachedThreadPool(daemons("grapevine-control"));
+        this.services = new ServiceThreads(new ServiceThreads.Limits(stages, heap.serviceThreads()), ofServices);
+        this.control = Pool.CONTROL.threadPerTask(watched(Pool.CONTROL));
     }
 
-    private ThreadFactory daemons(String name) {
+    private ThreadFactory watched(Pool pool) {
         return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
+            Thread thread = pool.threads().newThread(task);
             thread.setUncaughtExceptionHandler(memory);
             return thread;
         };

@@ -9,7 +9,7 @@ import dev.grapevine.node.health.BrokenInvariants;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.node.health.PoolWatch;
-import dev.grapevine.node.metrics.MemoryMeters;
+import dev.grapevine.node.metrics.ResourceMeters;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.server.GossipServer;
 import dev.grapevine.node.storage.FileDataStorage;
@@ -63,8 +63,10 @@ public final class NodeRuntime<P extends NodeParts> {
     private volatile NodeOptions options;
     private final MemberSettings settings;
     private volatile MessageCrypto crypto;
+    private volatile MemoryBudget memory = MemoryBudget.AMPLE;
     private final NodeResources resources;
     private final Meters meters;
+    private final ResourceMeters resourceMeters;
     private final Assembly<P> assembly;
     private final BrokenInvariants invariants;
     private final EventLoop loop;
@@ -76,8 +78,6 @@ public final class NodeRuntime<P extends NodeParts> {
 
     private volatile @Nullable Running<P> running;
     private volatile boolean hasOpenedPort;
-    private volatile MemoryBudget memory = MemoryBudget.AMPLE;
-    private final MemoryMeters memoryMeters;
 
     private record Running<P>(P parts, GossipServer server, NodeChecks checks) {}
 
@@ -106,7 +106,7 @@ public final class NodeRuntime<P extends NodeParts> {
         this.resources = resources;
         this.meters = meters;
         this.assembly = assembly;
-        this.memoryMeters = new MemoryMeters(ParentBudget.ofProcess(), meters);
+        this.resourceMeters = new ResourceMeters(ParentBudget.ofProcess(), meters);
         this.invariants = new BrokenInvariants(Clock.systemUTC(), meters);
         this.loop = new EventLoop(
                 "grapevine-" + settings.discovery().endpoint(),
@@ -170,8 +170,8 @@ public final class NodeRuntime<P extends NodeParts> {
         life.atEnd(watch::stop);
         PoolWatch pools = new PoolWatch(loop, resources::loads);
         life.atEnd(loop.every(PoolWatch.INTERVAL, pools::sample)::cancel);
-        loop.execute(memoryMeters::report);
-        life.atEnd(loop.every(MemoryMeters.INTERVAL, memoryMeters::report)::cancel);
+        loop.execute(resourceMeters::report);
+        life.atEnd(loop.every(ResourceMeters.INTERVAL, resourceMeters::report)::cancel);
         ServerProbe probe = new ServerProbe(
                 server.address(), resources.netty(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
         life.atEnd(() -> leave(member));

@@ -1,6 +1,7 @@
 package dev.grapevine.node;
 
 import dev.grapevine.node.health.PoolWatch;
+import dev.grapevine.proto.time.Pool;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>A task goes to the most recently idle thread, as an unfair {@link SynchronousQueue} hands it over. A fixed thread pool takes its threads in
  * turn: one client would keep all of them alive, and meet each with a cold cache.
  */
-final class ServiceThreads extends AbstractExecutorService {
+final class ServiceThreads extends AbstractExecutorService implements Pool.Backlog {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceThreads.class);
 
     /** While tasks wait and none comes or ends, the running ones are looked at after so many times the first stage's age. */
@@ -68,13 +69,17 @@ final class ServiceThreads extends AbstractExecutorService {
     private boolean isWatched;
     private boolean isShutdown;
 
-    /** @param idle a thread without a task ends after this time */
-    ServiceThreads(Limits limits, Duration idle, ThreadFactory factory) {
+    ServiceThreads(Limits limits, ThreadFactory factory) {
         this.limits = limits;
-        this.threads = new ThreadPoolExecutor(
-                0, Integer.MAX_VALUE, idle.toNanos(), TimeUnit.NANOSECONDS, new SynchronousQueue<>(), factory);
+        this.threads = Pool.SERVICE.threadPerTask(factory);
         this.timer = new ScheduledThreadPoolExecutor(1, factory, new ThreadPoolExecutor.DiscardPolicy());
         timer.prestartCoreThread();
+        Pool.SERVICE.watch(this);
+    }
+
+    @Override
+    public synchronized int waitingTasks() {
+        return waiting.size();
     }
 
     @Override

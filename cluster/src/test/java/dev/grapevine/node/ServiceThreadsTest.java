@@ -34,7 +34,7 @@ class ServiceThreadsTest {
     }
 
     private ServiceThreads threads(Limits limits, ThreadFactory factory) {
-        return new ServiceThreads(limits, Duration.ofSeconds(1), task -> {
+        return new ServiceThreads(limits, task -> {
             Thread thread = factory.newThread(task);
             thread.setUncaughtExceptionHandler((failed, failure) -> escaped.add(failure));
             return thread;

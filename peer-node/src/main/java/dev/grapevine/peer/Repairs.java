@@ -15,13 +15,13 @@ import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.RepairedLedger;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,8 +92,7 @@ public final class Repairs {
             throws IOException {
         Beginning beginning = beginning(options, ledgers, channel, request);
         // The pool is not the peer's own, whose threads the other channels need.
-        ExecutorService workers = Executors.newFixedThreadPool(
-                Runtime.getRuntime().availableProcessors(), task -> new Thread(task, "ledger-repair"));
+        ExecutorService workers = Pool.LEDGER_REPAIR.fixed(Runtime.getRuntime().availableProcessors());
         try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
             return new LedgerRepair(channel, ledgers.database(channel), PeerParts.validation(options, workers), supply)
                     .run(beginning, Long.MAX_VALUE, progress);

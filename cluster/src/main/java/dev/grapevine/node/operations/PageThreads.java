@@ -1,11 +1,10 @@
 package dev.grapevine.node.operations;
 
+import dev.grapevine.proto.time.Pool;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Gives each page threads of its own. A page that waits for an overloaded node must not delay the probes, or the node would be restarted. Safe
@@ -13,7 +12,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class PageThreads implements AutoCloseable {
     private static final int THREADS_PER_PAGE = 4;
-    private static final long IDLE_SECONDS = 10;
 
     private final Pages pages;
     private final ThreadPoolExecutor shared = newPool();
@@ -24,19 +22,7 @@ final class PageThreads implements AutoCloseable {
     }
 
     private static ThreadPoolExecutor newPool() {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                THREADS_PER_PAGE,
-                THREADS_PER_PAGE,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> {
-                    Thread thread = new Thread(task, "operations");
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+        return Pool.OPERATIONS.fixed(THREADS_PER_PAGE);
     }
 
     /** The threads for work that never waits: TLS handshakes, and requests for unknown paths. */

@@ -1,5 +1,6 @@
 package dev.grapevine.crypto.pkcs11;
 
+import dev.grapevine.proto.time.Pool;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -18,18 +18,14 @@ import java.util.function.Supplier;
  * <p>A native call cannot be interrupted. After a timeout its thread is abandoned. If no other call has returned meanwhile, the token counts as
  * hanging until one does. Calls then fail at once, except for a trial now and then, so that abandoned threads do not pile up. Safe from any thread.
  */
-final class TokenThreads {
+final class TokenThreads implements Pool.Backlog {
     static final int URGENT_CALLS = 4;
     static final int OTHER_CALLS = 16;
     static final int MAX_WAITING = 10_000;
     /** The pause between trials grows by one timeout for so many abandoned threads. */
     private static final int ABANDONED_PER_PAUSE = 20;
 
-    private final Executor threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "grapevine-token");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Executor threads = Pool.TOKEN.threadPerTask(Pool.TOKEN.threads());
     private final Lane urgentLane = new Lane(URGENT_CALLS);
     private final Lane otherLane = new Lane(OTHER_CALLS);
     private final Runnable afterTimeout;
@@ -53,6 +49,12 @@ final class TokenThreads {
     /** @param afterTimeout run on one of these threads after each timeout */
     TokenThreads(Runnable afterTimeout) {
         this.afterTimeout = afterTimeout;
+        Pool.TOKEN.watch(this);
+    }
+
+    @Override
+    public synchronized int waitingTasks() {
+        return urgentLane.waiting.size() + otherLane.waiting.size();
     }
 
     /** @param timeout counts from the start of the work */
@@ -62,6 +64,7 @@ final class TokenThreads {
             return CompletableFuture.failedFuture(silence(timeout));
         }
         if (lane.waiting.size() >= MAX_WAITING) {
+            Pool.TOKEN.countRejection();
             return CompletableFuture.failedFuture(
                     new RejectedExecutionException(MAX_WAITING + " signatures are waiting for the PKCS#11 token"));
         }

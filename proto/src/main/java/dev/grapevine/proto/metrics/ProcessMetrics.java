@@ -54,6 +54,16 @@ public final class ProcessMetrics {
             .describedAs("Times that work was refused, delayed or evicted because an account or the parent budget was"
                     + " full. Evictions are normal for `caches`, `cached_blocks` and `signature_tables`.");
 
+    public static final Metric<Gauge> THREAD_POOL_QUEUE_LENGTH = SECTION.gauge("thread_pool.queue_length")
+            .labels("pool")
+            .describedAs("Tasks that wait for a thread, in all pools of the process with this thread name. It is"
+                    + " updated every 5 s.");
+
+    public static final Metric<Counter> THREAD_POOL_REJECTIONS = SECTION.counter("thread_pool.rejections")
+            .labels("pool")
+            .describedAs("Tasks that were rejected because a pool's queue was full. Only `ledger-reader` and"
+                    + " `grapevine-token` reject tasks; the callers of the other pools have their own limits.");
+
     public static final Metric<Gauge> JVM_MEMORY_USED_BYTES =
             SECTION.gauge("jvm.memory_used_bytes").labels("area").describedAs("Memory in use, by area.");
 

@@ -3,6 +3,7 @@ package dev.grapevine.laboratory.bench.processes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
+import dev.grapevine.proto.memory.ParentBudget;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -50,7 +51,7 @@ public final class ProcessesCommand implements Callable<Integer> {
         plan.check();
         List<Mode> chosen = run.modes(modes, List.of(Mode.GO_GOSSIP, Mode.GO_DIRECT));
         return run.supervise(!loopback, assignment -> {
-            plan.requireFit(Runtime.getRuntime().maxMemory());
+            plan.requireFit(ParentBudget.maxHeap());
             JsonNode report =
                     Json.of(new Driver(plan, assignment, run.goPeer(), run.goOrderer(), output::remark).run(chosen));
             output.print(report, Report.text(report));

@@ -9,13 +9,13 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.index.ChannelIndexes;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
-import dev.grapevine.ledger.rocks.OnDemandThread;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.time.Pool;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;
@@ -43,7 +43,7 @@ public record ChannelStores(RocksStateStore state, @Nullable PrivateTables priva
                 settings.database(),
                 settings.queries(),
                 meters,
-                OnDemandThread.named("ledger-indexes-" + channel));
+                Pool.LEDGER_INDEXES.ofChannel(channel.name()));
         return new ChannelStores(state, privateTables, indexes);
     }
 

@@ -24,6 +24,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.time.Pool;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,13 +58,8 @@ public final class LedgerDirectory implements AutoCloseable {
         this.lifecycles = new ChannelLifecycles(meters, folders::phase);
         this.snapshots = new SnapshotExport(snapshots);
         this.meters = meters;
-        this.readers = new ThreadPoolExecutor(
-                READERS, READERS, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING_READS), task -> {
-                    Thread reader = new Thread(task, "ledger-reader");
-                    reader.setDaemon(true);
-                    return reader;
-                });
-        readers.allowCoreThreadTimeOut(true);
+        this.readers = Pool.LEDGER_READER.fixed(
+                READERS, new ArrayBlockingQueue<>(MAX_WAITING_READS), Pool.LEDGER_READER.threads());
     }
 
     /**

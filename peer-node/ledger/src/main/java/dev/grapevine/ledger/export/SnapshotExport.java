@@ -2,13 +2,13 @@ package dev.grapevine.ledger.export;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.DatabaseCopy;
-import dev.grapevine.ledger.rocks.OnDemandThread;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.SnapshotWriter;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public final class SnapshotExport implements AutoCloseable {
 
     public SnapshotExport(SnapshotFolders folders) {
         this.folders = folders;
-        this.writer = OnDemandThread.named("ledger-snapshots");
+        this.writer = Pool.LEDGER_SNAPSHOTS.fixed(1);
     }
 
     Path directory(ChannelId channel, long block) {

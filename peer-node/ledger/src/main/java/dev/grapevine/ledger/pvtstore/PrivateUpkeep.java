@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
-import dev.grapevine.ledger.rocks.OnDemandThread;
+import dev.grapevine.proto.time.Pool;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ final class PrivateUpkeep implements AutoCloseable {
         this.tables = tables;
         this.scan = scan;
         this.erasure = new Erasure(tables);
-        this.thread = OnDemandThread.named("ledger-upkeep-" + tables.channel);
+        this.thread = Pool.LEDGER_UPKEEP.ofChannel(tables.channel.name());
         Runnable unused = tables.listen(new PrivateDataListener() {
             @Override
             public void listChanged() {

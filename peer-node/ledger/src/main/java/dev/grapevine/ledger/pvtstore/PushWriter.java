@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
-import dev.grapevine.ledger.rocks.OnDemandThread;
+import dev.grapevine.proto.time.Pool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -37,7 +37,7 @@ final class PushWriter implements AutoCloseable {
     /** @param syncs asked before a group of writes for what makes that group durable */
     PushWriter(String channel, Supplier<Runnable> syncs) {
         this.syncs = syncs;
-        this.thread = OnDemandThread.named("ledger-pushes-" + channel);
+        this.thread = Pool.LEDGER_PUSHES.ofChannel(channel);
     }
 
     /**

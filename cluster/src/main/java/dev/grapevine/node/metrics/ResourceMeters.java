@@ -5,27 +5,31 @@ import static dev.grapevine.proto.metrics.ProcessMetrics.MEMORY_ACCOUNT_REFUSALS
 import static dev.grapevine.proto.metrics.ProcessMetrics.MEMORY_ACCOUNT_USED_BYTES;
 import static dev.grapevine.proto.metrics.ProcessMetrics.MEMORY_BUDGET_LIMIT_BYTES;
 import static dev.grapevine.proto.metrics.ProcessMetrics.MEMORY_BUDGET_USED_BYTES;
+import static dev.grapevine.proto.metrics.ProcessMetrics.THREAD_POOL_QUEUE_LENGTH;
+import static dev.grapevine.proto.metrics.ProcessMetrics.THREAD_POOL_REJECTIONS;
 
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.ParentBudget;
 import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.proto.time.Pool;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
-/** Copies the state of the memory budget into a node's metrics. It runs on the node's event loop. */
-public final class MemoryMeters {
+/** Copies the state of the memory budget and the thread pools into a node's metrics. It runs on the node's event loop. */
+public final class ResourceMeters {
     /** How often {@link #report} should be called. */
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final ParentBudget budget;
     private final Meters meters;
-    private final Map<Account, Long> reportedRefusals = new EnumMap<>(Account.class);
+    private final Map<Enum<?>, Long> reportedTotals = new HashMap<>();
 
-    public MemoryMeters(ParentBudget budget, Meters meters) {
+    public ResourceMeters(ParentBudget budget, Meters meters) {
         this.budget = budget;
         this.meters = meters;
     }
@@ -38,14 +42,21 @@ public final class MemoryMeters {
             MEMORY_BUDGET_LIMIT_BYTES.in(meters, label).set((double) budget.limit(area));
         }
         budget.quotas().forEach(this::report);
+        for (Pool pool : Pool.values()) {
+            THREAD_POOL_QUEUE_LENGTH.in(meters, pool.threadName()).set((double) pool.waitingTasks());
+            THREAD_POOL_REJECTIONS.in(meters, pool.threadName()).add(increase(pool, pool.rejections()));
+        }
     }
 
     private void report(Quota quota) {
         Account account = quota.account();
-        long refusals = quota.refusals();
+
         MEMORY_ACCOUNT_USED_BYTES.in(meters, account.label()).set((double) quota.used());
         MEMORY_ACCOUNT_LIMIT_BYTES.in(meters, account.label()).set((double) quota.limit());
-        MEMORY_ACCOUNT_REFUSALS.in(meters, account.label()).add(refusals - reportedRefusals.getOrDefault(account, 0L));
-        reportedRefusals.put(account, refusals);
+        MEMORY_ACCOUNT_REFUSALS.in(meters, account.label()).add(increase(account, quota.refusals()));
+    }
+
+    private long increase(Enum<?> subject, long total) {
+        return total - Objects.requireNonNullElse(reportedTotals.put(subject, total), 0L);
     }
 }

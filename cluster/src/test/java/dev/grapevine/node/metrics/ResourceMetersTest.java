@@ -5,14 +5,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
 import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.proto.time.Pool;
+import java.lang.ref.Reference;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class MemoryMetersTest {
+class ResourceMetersTest {
+    @Test
+    void reportsTheQueuesAndRejectionsOfPools() {
+        PrometheusMeters meters = new PrometheusMeters();
+        AtomicInteger waiting = new AtomicInteger(7);
+        Pool.Backlog backlog = waiting::get;
+        Pool.LEDGER_REPAIR.watch(backlog);
+        Pool.LEDGER_REPAIR.countRejection();
+
+        new ResourceMeters(new ParentBudget(4000), meters).report();
+        Reference.reachabilityFence(backlog);
+        waiting.set(0);
+
+        assertThat(meters.scrape().lines())
+                .contains(
+                        "thread_pool_queue_length{pool=\"ledger-repair\"} 7",
+                        "thread_pool_rejections{pool=\"ledger-repair\"} " + Pool.LEDGER_REPAIR.rejections());
+    }
+
     @Test
     void reportsUseAndLimitsAndCountsEachRefusalOnce() {
         ParentBudget budget = new ParentBudget(4000);
         PrometheusMeters meters = new PrometheusMeters();
-        MemoryMeters report = new MemoryMeters(budget, meters);
+        ResourceMeters report = new ResourceMeters(budget, meters);
         Charge charge = budget.quota(Account.CHAINCODE).open();
         charge.add(300);
         charge.countRefusal();
