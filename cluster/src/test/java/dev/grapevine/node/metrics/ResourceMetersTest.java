@@ -6,21 +6,20 @@ import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
 import dev.grapevine.proto.memory.ParentBudget;
 import dev.grapevine.proto.time.Pool;
-import java.lang.ref.Reference;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ResourceMetersTest {
+    private final AtomicInteger waiting = new AtomicInteger(7);
+    private final Pool.Backlog backlog = waiting::get;
+
     @Test
     void reportsTheQueuesAndRejectionsOfPools() {
         PrometheusMeters meters = new PrometheusMeters();
-        AtomicInteger waiting = new AtomicInteger(7);
-        Pool.Backlog backlog = waiting::get;
         Pool.LEDGER_REPAIR.watch(backlog);
         Pool.LEDGER_REPAIR.countRejection();
 
         new ResourceMeters(new ParentBudget(4000), meters).report();
-        Reference.reachabilityFence(backlog);
         waiting.set(0);
 
         assertThat(meters.scrape().lines())

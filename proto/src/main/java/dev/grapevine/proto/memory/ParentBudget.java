@@ -2,8 +2,10 @@ package dev.grapevine.proto.memory;
 
 import dev.grapevine.proto.memory.Account.Area;
 import dev.grapevine.proto.memory.Account.Role;
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * Limits the sum of all {@linkplain Account accounts}, on the heap and in direct buffers. The accounts' own limits add
@@ -19,14 +21,17 @@ public final class ParentBudget {
     /** Classes, tables and connections take a fixed amount, which matters only in a small heap. */
     private static final long FIXED = 16L << 20;
 
-    private final List<Quota> quotas = Arrays.stream(Account.values())
-            .map(account -> new Quota(this, account))
-            .toList();
+    private final Map<Account, Quota> byAccount = new EnumMap<>(Account.class);
+    private final List<Quota> quotas;
     private volatile long heap;
 
     /** Creates a budget for a heap of the given size, with as much memory for direct buffers, as in the JVM. */
     public ParentBudget(long heap) {
         this.heap = heap;
+        for (Account account : Account.values()) {
+            byAccount.put(account, new Quota(this, account));
+        }
+        this.quotas = List.copyOf(byAccount.values());
     }
 
     public static ParentBudget ofProcess() {
@@ -49,7 +54,7 @@ public final class ParentBudget {
     }
 
     public Quota quota(Account account) {
-        return quotas.get(account.ordinal());
+        return Objects.requireNonNull(byAccount.get(account));
     }
 
     public List<Quota> quotas() {
