@@ -211,10 +211,11 @@ final class InboundCall implements ArrivingCall {
     /** We have done our part; the call lasts until the client has taken the answer. */
     synchronized void answered() {
         if (served && !over) {
+            long change = COST - held;
             served = false;
             held = COST;
             waitingSince = System.nanoTime();
-            connections.note(connection, held, -1);
+            connections.note(connection, change, -1);
         }
     }
 

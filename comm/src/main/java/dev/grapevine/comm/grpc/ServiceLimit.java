@@ -115,6 +115,10 @@ final class ServiceLimit implements ServerInterceptor {
 
         private void refuse(String why) {
             place.set(Place.REFUSED);
+            if (request != null) {
+                // A call that ends with a charged request loses its last task, and would stay until its deadline.
+                request.unload(request.arrived(), false);
+            }
             super.close(Status.RESOURCE_EXHAUSTED.withDescription(why), new Metadata());
         }
 
@@ -154,9 +158,26 @@ final class ServiceLimit implements ServerInterceptor {
         ServerCall.Listener<Q> from(ServerCall.Listener<Q> service) {
             boolean single = getMethodDescriptor().getType().clientSendsOneMessage();
             return new SimpleForwardingServerCallListener<>(service) {
+                /** The service would keep a refused request, uncharged, until a thread has closed the call. */
+                private @Nullable Q withheld;
+
+                private boolean hasMessage;
+
                 @Override
                 public void onMessage(Q message) {
-                    if (single || enter()) {
+                    if (single && !hasMessage) {
+                        hasMessage = true;
+                        withheld = message;
+                    } else if (single || enter()) {
+                        passWithheld();
+                        super.onMessage(message);
+                    }
+                }
+
+                private void passWithheld() {
+                    Q message = withheld;
+                    withheld = null;
+                    if (message != null) {
                         super.onMessage(message);
                     }
                 }
@@ -170,8 +191,10 @@ final class ServiceLimit implements ServerInterceptor {
                 @Override
                 public void onHalfClose() {
                     if (single ? enter() : place.get() != Place.REFUSED) {
+                        passWithheld();
                         super.onHalfClose();
                     }
+                    withheld = null;
                 }
 
                 @Override
