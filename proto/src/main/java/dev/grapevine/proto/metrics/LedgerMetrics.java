@@ -36,7 +36,8 @@ public final class LedgerMetrics {
 
     public static final Metric<Gauge> LEDGER_CONDITION = SECTION.gauge("ledger.condition")
             .labels("channel", "condition")
-            .describedAs("1 while a [condition](ledger-care.md#conditions) holds in the channel, else 0.");
+            .describedAs("1 while a [condition](ledger-care.md#conditions) holds in the channel, and 0 afterwards."
+                    + " A condition that has never held has no series.");
 
     public static final Metric<Gauge> LEDGER_DAMAGED = SECTION.gauge("ledger.damaged")
             .labels("channel")

@@ -339,5 +339,6 @@ public final class LedgerDirectory implements AutoCloseable {
     public void close() {
         readers.shutdownNow();
         snapshots.close();
+        lifecycles.close();
     }
 }

@@ -13,6 +13,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.api.OperationRefusedException;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
@@ -34,6 +35,9 @@ public final class ChannelLifecycle {
     private final Supplier<Phase> stored;
     private final Lock transitions = new ReentrantLock();
     private final Lock gauges = new ReentrantLock();
+    /** Only the conditions that have held get a series, because a metric has too few for all conditions of many channels. */
+    private final Set<Condition> published = EnumSet.noneOf(Condition.class);
+
     private volatile Status status;
 
     /** @param activity null while the phase follows from the files */
@@ -123,6 +127,16 @@ public final class ChannelLifecycle {
         }
     }
 
+    /** Clears all conditions, because the metrics may outlast this object. */
+    void close() {
+        transitions.lock();
+        try {
+            become(Phase.UNOPENED, conditions().keeping(Set.of()));
+        } finally {
+            transitions.unlock();
+        }
+    }
+
     private Optional<Rejection> change(Phase next, Function<Phase, Conditions> after) {
         transitions.lock();
         try {
@@ -148,7 +162,15 @@ public final class ChannelLifecycle {
         try {
             Conditions now = conditions();
             for (Condition condition : Condition.values()) {
-                LEDGER_CONDITION.in(meters, channel.name(), condition.label()).set(now.has(condition) ? 1 : 0);
+                boolean holds = now.has(condition);
+                if (holds) {
+                    published.add(condition);
+                }
+                if (published.contains(condition)) {
+                    LEDGER_CONDITION
+                            .in(meters, channel.name(), condition.label())
+                            .set(holds ? 1 : 0);
+                }
             }
             LEDGER_DAMAGED.in(meters, channel.name()).set(now.has(DAMAGED) ? 1 : 0);
             LEDGER_VALIDATION_STOPPED.in(meters, channel.name()).set(now.has(VALIDATION_STOPPED) ? 1 : 0);

@@ -48,4 +48,9 @@ public final class ChannelLifecycles {
     public void publish() {
         channels.values().forEach(ChannelLifecycle::publish);
     }
+
+    /** Clears the conditions and their metrics, after all ledgers have been closed. */
+    public void close() {
+        channels.values().forEach(ChannelLifecycle::close);
+    }
 }
