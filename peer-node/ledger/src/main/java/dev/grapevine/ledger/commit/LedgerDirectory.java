@@ -322,6 +322,17 @@ public final class LedgerDirectory implements AutoCloseable {
             kept = isIndexed ? Optional.of(known.hash()) : store.headerHash(known.number());
             long first = store.base().height();
             extent = "has " + (store.height() - first) + " blocks from block " + first + " on";
+        } catch (LedgerException e) {
+            // A repair, which the error recommends, ignores a channel that was left.
+            if (e.damage().isPresent() && folders.phase(channel) == Phase.LEFT) {
+                throw new IOException(
+                        "this peer has left channel " + channel + " and kept its ledger, which is damaged: "
+                                + e.damage().get()
+                                + "; stop the peer, and run either 'peer node resume' and then 'grapevine ledger"
+                                + " repair', or 'peer node unjoin' to start over",
+                        e);
+            }
+            throw e;
         }
         if (!kept.equals(Optional.of(known.hash()))) {
             String number = Long.toUnsignedString(known.number());

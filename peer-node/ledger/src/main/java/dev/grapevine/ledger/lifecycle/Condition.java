@@ -15,7 +15,8 @@ public enum Condition {
     JOIN_FAILED(
             "could not be joined",
             new Row(NO, NO, NO, NO, NO, NO, NO),
-            "Fix that cause and join the channel again, or leave the channel."),
+            "Fix that cause and join the channel again, or leave the channel. A failed takeover is repeated at each"
+                    + " start, unless you run 'peer node unjoin'."),
     CLOSED(
             "cannot be opened",
             new Row(NO, NO, NO, NO, NO, NO, YES),

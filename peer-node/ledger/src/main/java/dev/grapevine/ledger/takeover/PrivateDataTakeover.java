@@ -48,6 +48,7 @@ public final class PrivateDataTakeover {
     /** A write of the ledger may fail, for example on a full disk, and succeed later. */
     private static final Duration AFTER_WRITE_FAILURE = Duration.ofSeconds(10);
 
+    private static final String UNFINISHED = "queries of collections fail until it has the Go peer's values";
     private static final int BATCH_BYTES = 4 << 20;
     private static final int BATCH_SETS = 1000;
 
@@ -66,7 +67,7 @@ public final class PrivateDataTakeover {
     private long neededHeight;
 
     /** Whether the Go peer has run since the last import. */
-    private boolean isNewTakeover;
+    private final boolean isNewTakeover;
 
     private long batchBytes;
     private long committed;
@@ -91,6 +92,7 @@ public final class PrivateDataTakeover {
         // The blocks that a rollback has removed may purge keys that the Go peer's files still contain.
         this.neededHeight = Math.max(ledger.chain().height(), ledger.preResetHeight());
         this.mark = mark(goPeer, ledger.channel());
+        this.isNewTakeover = !isImported(goPeer, ledger.channel());
     }
 
     /**
@@ -105,20 +107,24 @@ public final class PrivateDataTakeover {
             return CompletableFuture.completedFuture(new Summary(0, 0, 0));
         }
         PrivateDataTakeover takeover = new PrivateDataTakeover(goPeer, ledger, loop, disk);
-        takeover.isNewTakeover = reportPending(folder, ledger.channel(), ledger.conditions());
+        ledger.conditions().derive(Condition.IMPORTING, takeover::progress);
         takeover.attemptAfter(Duration.ZERO);
-        return takeover.result.whenComplete(
-                (summary, failure) -> ledger.conditions().clear(Condition.IMPORTING));
+        return takeover.result;
     }
 
-    /** Raises {@link Condition#IMPORTING} if the Go peer's private data of a channel has yet to be imported, and returns whether it has. */
-    public static boolean reportPending(Path folder, ChannelId channel, Conditions conditions) {
+    /** A channel whose validation has stopped may never get to the import, which must not restrict its backups meanwhile. */
+    private Optional<String> progress() {
+        return isNewTakeover && !result.isDone() && !ledger.conditions().has(Condition.VALIDATION_STOPPED)
+                ? Optional.of(UNFINISHED)
+                : Optional.empty();
+    }
+
+    /** Raises {@link Condition#IMPORTING} for a closed ledger, if the Go peer's private data has yet to be imported. */
+    public static void reportPending(Path folder, ChannelId channel, Conditions conditions) {
         GoPeerFolder goPeer = new GoPeerFolder(folder);
-        boolean isPending = goPeer.has(channel) && !isImported(goPeer, channel);
-        if (isPending) {
-            conditions.raise(Condition.IMPORTING, "queries of collections fail until it has the Go peer's values");
+        if (goPeer.has(channel) && !isImported(goPeer, channel)) {
+            conditions.raise(Condition.IMPORTING, UNFINISHED);
         }
-        return isPending;
     }
 
     private static DurableFile mark(GoPeerFolder goPeer, ChannelId channel) {
@@ -144,10 +150,9 @@ public final class PrivateDataTakeover {
 
     private void attempt() {
         try {
-            Optional<String> obstacle = ledger.obstacle();
-            if (obstacle.isPresent()) {
-                giveUp(new IllegalStateException(obstacle.get()));
-            } else if (isReady() && importCommitted()) {
+            ledger.requireOpen();
+            // A rebuild resumes a validation that has stopped.
+            if (ledger.obstacle().isEmpty() && isReady() && importCommitted()) {
                 importUncommittedOnce();
                 finish();
             } else {
@@ -175,10 +180,15 @@ public final class PrivateDataTakeover {
     private boolean importCommitted() throws IOException {
         tooEarly = false;
         if (isNewTakeover || missing() > 0) {
+            long end = hasGivenUpRemovedBlocks() ? ledger.chain().height() : Long.MAX_VALUE;
             goPeer.readCommittedSets(ledger.channel(), (id, set) -> {
-                committedBatch.computeIfAbsent(id, first -> new ArrayList<>()).add(set);
-                neededHeight = Math.max(neededHeight, id.block() + 1);
-                added(set);
+                if (id.block() < end) {
+                    committedBatch
+                            .computeIfAbsent(id, first -> new ArrayList<>())
+                            .add(set);
+                    neededHeight = Math.max(neededHeight, id.block() + 1);
+                    added(set);
+                }
             });
             writeBatch();
         }
@@ -189,6 +199,13 @@ public final class PrivateDataTakeover {
                     neededHeight);
         }
         return !tooEarly && isReady();
+    }
+
+    /** Whether the operator has ended a rollback before the Go peer's blocks had returned. They may then never come. */
+    private boolean hasGivenUpRemovedBlocks() throws IOException {
+        Path directory =
+                LedgerFile.rootIn(goPeer.root()).resolve(ledger.channel().name());
+        return ledger.preResetHeight() == 0 && ledger.chain().height() < new IgnoredBlocks(directory).height();
     }
 
     /**

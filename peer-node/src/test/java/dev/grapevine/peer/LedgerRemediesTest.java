@@ -1,0 +1,237 @@
+package dev.grapevine.peer;
+
+import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.peer.TakenOverPeer.LAB;
+import static dev.grapevine.peer.TakenOverPeer.ledger;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.grapevine.ledger.FileDamage;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.RepairRequest;
+import dev.grapevine.proto.admin.VerifyRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Brings about the problems that a peer can have without a network, and follows the remedies that it names. */
+@Tag("system")
+class LedgerRemediesTest {
+    private static final RepairRequest REPAIR =
+            RepairRequest.newBuilder().setChannel(LAB.name()).build();
+
+    @TempDir
+    private static Path template;
+
+    private static List<Block> blocks;
+
+    @AutoClose
+    private final TakenOverPeer recorded;
+
+    LedgerRemediesTest(@TempDir Path directory) throws IOException {
+        recorded = TakenOverPeer.copyOf(template, directory);
+    }
+
+    @BeforeAll
+    static void takeOver() throws IOException {
+        try (TakenOverPeer first = TakenOverPeer.in(template);
+                GossipPeer peer = first.start()) {
+            blocks = LongStream.rangeClosed(0, 30)
+                    .mapToObj(number -> peer.block(LAB, number).join().orElseThrow())
+                    .toList();
+        }
+    }
+
+    private static List<Condition> conditions(GossipPeer peer) {
+        return peer.parts().channels().open().lifecycles().conditions().stream()
+                .map(ActiveCondition::condition)
+                .toList();
+    }
+
+    private static void awaitRecovery(GossipPeer peer, long height) {
+        eventually(() -> {
+            assertThat(conditions(peer)).isEmpty();
+            assertThat(ledger(peer).validatedHeight()).isEqualTo(height);
+            assertThat(ledger(peer).settledHeight()).isEqualTo(height);
+        });
+    }
+
+    private static void joinAndCatchUp(GossipPeer peer) {
+        peer.join(blocks.get(0)).join().value();
+        for (Block block : blocks.subList(1, blocks.size())) {
+            peer.addBlock(LAB, block.getHeader().getNumber(), block.toByteString())
+                    .join();
+        }
+        awaitRecovery(peer, 31);
+    }
+
+    /** Deletes the ledger of {@code lab}, and returns the Go peer's file of its blocks. */
+    private Path undoTakeover() throws IOException {
+        PrivateFiles.deleteTree(recorded.data().resolve("ledgers/lab"));
+        return recorded.data().resolve("ledgersData/chains/chains/lab/blockfile_000000");
+    }
+
+    @Test
+    void aChannelThatCannotBeTakenOverIsJoinedAgain() throws IOException {
+        Files.write(undoTakeover(), new byte[0]);
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(conditions(peer)).containsExactly(Condition.JOIN_FAILED);
+
+            joinAndCatchUp(peer);
+
+            assertThat(ledger(peer).privateData().orElseThrow().missingCounts()).isEmpty();
+        }
+    }
+
+    @Test
+    void aChannelThatCannotBeTakenOverIsGivenUpByAnUnjoin() throws IOException {
+        Files.write(undoTakeover(), new byte[0]);
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(peer.health().join()).singleElement().asString().contains("'peer node unjoin'");
+        }
+
+        recorded.change(peer -> peer.unjoin(LAB.name()));
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(conditions(peer)).isEmpty();
+        }
+    }
+
+    @Test
+    void aDamagedLedgerIsRepairedWhileThePeerRuns() throws IOException {
+        try (GossipPeer peer = recorded.start()) {
+            Files.delete(FileDamage.kindsIn(recorded.file(LedgerFile.DATABASE))
+                    .get("history")
+                    .get(0));
+            peer.admin()
+                    .verify(VerifyRequest.newBuilder().setMebibytesPerSecond(0).build(), Progress.NONE)
+                    .join();
+            assertThat(conditions(peer)).containsExactly(Condition.DAMAGED);
+
+            peer.admin().repair(REPAIR, Progress.NONE).join();
+
+            awaitRecovery(peer, 31);
+            assertThat(peer.block(LAB, 30).join()).contains(blocks.get(30));
+        }
+    }
+
+    @Test
+    void aDamagedLedgerThatWasLeftIsResumedAndRepaired() throws IOException {
+        Files.writeString(recorded.file(LedgerFile.DATABASE).resolve("CURRENT"), "damaged");
+        try (GossipPeer peer = recorded.start()) {
+            peer.leave(LAB).join().value();
+
+            assertThat(peer.join(blocks.get(0)).join().rejection().detail()).contains("'peer node resume'");
+            assertThatThrownBy(peer.admin().repair(REPAIR, Progress.NONE)::join).hasMessageContaining("no ledger");
+        }
+
+        recorded.change(peer -> peer.resume(LAB.name()));
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(conditions(peer)).containsExactly(Condition.CLOSED, Condition.DAMAGED);
+            peer.admin().repair(REPAIR, Progress.NONE).join();
+            awaitRecovery(peer, 31);
+        }
+    }
+
+    @Test
+    void theUnreadableHeightsOfARollbackAreWrittenByHand() throws IOException {
+        Files.writeString(recorded.file(LedgerFile.GO_HEIGHT_AT_ROLLBACK), "?");
+        assertThatThrownBy(() -> recorded.change(peer -> peer.rollback(LAB.name(), 29)))
+                .hasMessageContaining("write the Go peer's height into it");
+        Files.writeString(recorded.file(LedgerFile.GO_HEIGHT_AT_ROLLBACK), "31\n");
+        recorded.change(peer -> peer.rollback(LAB.name(), 29));
+
+        Files.writeString(recorded.file(LedgerFile.PRE_RESET_HEIGHT), "?");
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(peer.health().join().toString()).contains("write the height before the rollback into it");
+            Files.writeString(recorded.file(LedgerFile.PRE_RESET_HEIGHT), "31\n");
+            peer.parts().channels().openMissing();
+
+            eventually(() -> assertThat(conditions(peer)).contains(Condition.ROLLED_BACK));
+            peer.addBlock(LAB, 30, blocks.get(30).toByteString()).join();
+            awaitRecovery(peer, 31);
+        }
+    }
+
+    /** The Go peer's files have private data of the removed blocks, which the import must not wait for. */
+    @Test
+    void aRollbackWhoseBlocksAreGoneEndsWhenItsFileIsDeleted() throws IOException {
+        undoTakeover();
+        recorded.change(peer -> peer.rollback(LAB.name(), 2));
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(conditions(peer)).contains(Condition.ROLLED_BACK, Condition.IMPORTING);
+        }
+
+        Files.delete(recorded.file(LedgerFile.PRE_RESET_HEIGHT));
+
+        try (GossipPeer peer = recorded.start()) {
+            awaitRecovery(peer, 3);
+        }
+    }
+
+    /** The file ends with the commit hash of the last block. The chaincode approvals are private data that only the Go peer has. */
+    @Test
+    void aTakeoverWhoseValidationHasStoppedIsCompletedByARebuild() throws IOException {
+        Path file = undoTakeover();
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 1]++;
+        Files.write(file, bytes);
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(conditions(peer)).containsExactly(Condition.VALIDATION_STOPPED);
+
+            peer.admin().rebuild(LAB, 0).join();
+
+            awaitRecovery(peer, 31);
+            assertThat(ledger(peer).privateData().orElseThrow().missingCounts()).isEmpty();
+        }
+    }
+
+    @Test
+    void aPrunedLedgerGetsANewStateFromAnUnjoinAndAJoin() throws IOException {
+        try (GossipPeer peer = recorded.start()) {
+            peer.admin().prune(LAB, 5).join();
+            assertThatThrownBy(peer.admin().rebuild(LAB, 0)::join).hasMessageContaining("'peer node unjoin'");
+        }
+
+        recorded.change(peer -> peer.unjoin(LAB.name()));
+
+        try (GossipPeer peer = recorded.start()) {
+            joinAndCatchUp(peer);
+            assertThat(peer.block(LAB, 30).join()).contains(blocks.get(30));
+        }
+    }
+
+    @Test
+    void theRetentionResumesOnceItsArchiveCanBeWritten() throws IOException {
+        Path archive = Files.createFile(recorded.data().resolveSibling("archive"));
+        recorded.set("ledger.retention.blocks", 5);
+        recorded.set("ledger.retention.archiveDir", archive);
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThatThrownBy(peer.admin().prune(LAB, 5)::join).hasMessageContaining("cannot be created");
+
+            Files.delete(archive);
+
+            eventually(() -> {
+                peer.parts().pruning().applyRetention();
+                assertThat(ledger(peer).first()).isEqualTo(26);
+            });
+            assertThat(archive.resolve("lab/0.block")).exists();
+        }
+    }
+}
