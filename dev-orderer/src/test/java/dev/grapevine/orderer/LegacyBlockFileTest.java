@@ -62,6 +62,9 @@ class LegacyBlockFileTest {
                 .hasMessageContaining(folder.resolve("0.block").toString());
         assertThat(folder.resolve("blocks")).exists();
         assertThat(second.read(1)).isEqualTo(block(1, "new"));
+
+        Files.delete(folder.resolve("blocks"));
+        assertThat(BlockFolder.open(folder).read(1)).isEqualTo(block(1, "new"));
     }
 
     @Test

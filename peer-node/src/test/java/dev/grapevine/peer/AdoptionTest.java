@@ -29,6 +29,7 @@ import dev.grapevine.peer.shadow.ShadowSource;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.admin.BackupRequest;
@@ -68,6 +69,8 @@ class AdoptionTest {
     @AutoClose
     private final NodeResources resources = NodeResources.create(1, 2);
 
+    private List<ChannelId> followed = List.of(LAB);
+
     @BeforeEach
     void unpack() {
         RecordedNetwork.unpack("go-peer/crypto.zip", root);
@@ -85,7 +88,7 @@ class AdoptionTest {
     private Shadow open(Path directory, boolean once) throws IOException {
         return Shadow.open(
                 directory,
-                ShadowSource.ofDirectory(new GoPeerChains(data()), List.of(LAB)),
+                ShadowSource.ofDirectory(new GoPeerChains(data()), followed),
                 new ShadowSettings(Optional.of(StateDatabase.LEVELDB), Optional.of(ORG1), List.of(), 0, 0, once));
     }
 
@@ -182,6 +185,11 @@ class AdoptionTest {
 
         Files.move(directory, volume.resolve("unmounted"));
         assertThatThrownBy(() -> start(options(directory))).hasMessageContaining("mount the volume");
+
+        Files.move(volume.resolve("unmounted"), directory);
+        try (GossipPeer peer = start(options(directory))) {
+            assertAdopted(peer);
+        }
     }
 
     @Test
@@ -290,6 +298,10 @@ class AdoptionTest {
         }
 
         assertRefused(options(directory), "would lose the blocks before 10");
+
+        try (GossipPeer peer = start(options(directory).with("ledger.takeover.shadowDir", ""))) {
+            assertThat(peer.block(LAB, 0).join()).isPresent();
+        }
     }
 
     /** Otherwise the report and the exit code would deny the differences that earlier runs have found. */
@@ -309,10 +321,16 @@ class AdoptionTest {
 
     @Test
     void aChannelThatTheGoPeerHasHalfRemovedIsNotAdopted() throws Exception {
+        followed = List.of(LAB, new ChannelId("other"));
         Path directory = shadowOnce(root.resolve("shadow"));
         GoLedgerList.beginRemoval(data(), LAB);
 
         assertRefused(options(directory), "has no channel lab; if it has left that channel, delete");
+
+        PrivateFiles.deleteTree(directory.resolve("ledgers/lab"));
+        try (GossipPeer peer = start(options(directory))) {
+            assertThat(peer.channels()).containsExactly(new ChannelId("other"));
+        }
     }
 
     @Test
@@ -371,6 +389,14 @@ class AdoptionTest {
 
         assertThat(directory.resolve("adopted")).doesNotExist();
         assertThat(directory.resolve("ledgers/lab")).isDirectory();
+
+        // The Go peer has caught up.
+        whole[whole.length - 1]--;
+        Files.write(blockFile(), whole);
+        try (GossipPeer peer = start(options(directory))) {
+            assertThat(directory.resolve("ledgers")).doesNotExist();
+            assertThat(peer.ledger(LAB).height()).isEqualTo(31);
+        }
     }
 
     private void assertRefused(PeerOptions options, String reason) {

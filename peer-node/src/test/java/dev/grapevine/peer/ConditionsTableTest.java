@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.FileDamage;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
@@ -255,6 +259,21 @@ class ConditionsTableTest {
                     .map(ChannelCondition::getName)
                     .containsExactly("damaged");
         }
+    }
+
+    @Test
+    void aRebuildThatWasOrderedBeforeDamageWasFoundIsCancelled() throws IOException {
+        try (BlockStore store = BlockStore.open(LAB, recorded.file(LedgerFile.DATABASE))) {
+            store.write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.REBUILD_ORDERED, Keys.number(0)));
+            store.sync();
+            store.markDamaged("a bad page");
+        }
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(TakenOverPeer.ledger(peer).validatedHeight()).isEqualTo(31);
+        }
+
+        assertThat(recorded.metrics()).doesNotContain("ledger_transaction_count{");
     }
 
     @Test

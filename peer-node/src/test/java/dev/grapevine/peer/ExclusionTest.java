@@ -214,6 +214,8 @@ class ExclusionTest {
                         .startsWith("channel " + CHANNEL + " excludes this peer in its configuration"));
         assertThat(member.health().join()).isEmpty();
         assertThat(identities(member)).contains(outsider.pkiId());
+        outsider.leave(CHANNEL).join().value();
+        assertThat(outsider.health().join()).isEmpty();
 
         member.leave(new ChannelId("shared")).join();
 

@@ -9,12 +9,17 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.peer.agreement.DisagreementFile;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.admin.OrganisationAgreement.Result;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -62,14 +67,44 @@ class ForkedPeerTest {
             assertThat(third.health().join()).isEmpty();
             assertThat(fourth.health().join()).isEmpty();
             assertThatThrownBy(forked.admin().snapshot(CHANNEL)::join).hasMessageContaining("has forked");
+            Path disagreements =
+                    LedgerFile.DISAGREEMENTS.in(options.nodeOptions().storage(), CHANNEL);
+            eventually(() -> assertThat(
+                            DisagreementFile.in(disagreements.getParent()).fork(network.org1.mspId()))
+                    .isPresent());
             assertThat(forked.admin().backup().join().getWarning()).contains("has forked");
 
-            forked.admin().rebuild(CHANNEL, 0).join();
+            forked.admin().rebuild(CHANNEL, 1).join();
 
             eventually(() -> assertThat(results(forked))
                     .containsExactly(Result.NOT_COMPARED, Result.SAME_COMMIT_HASH, Result.SAME_COMMIT_HASH));
             assertThat(forked.health().join()).isEmpty();
+
+            Path snapshot = third.admin().snapshot(CHANNEL).join();
+            List.of(forked, third, fourth).forEach(GossipPeer::close);
+            followTheOtherRemedies(network, options, snapshot);
         }
+    }
+
+    /** Each remedy begins with the backup of the forked ledger. */
+    private void followTheOtherRemedies(TestNetwork network, PeerOptions options, Path snapshot) throws Exception {
+        Path storage = options.nodeOptions().storage();
+        Path backups = Files.move(storage, folder.resolve("rebuilt")).resolve("backups");
+        StoppedPeer.restore(backups, 1, storage, Progress.NONE);
+        try (GossipPeer peer = network.start(options)) {
+            assertThat(peer.health().join()).singleElement().asString().contains("has forked");
+        }
+        StoppedPeer.change(options, peer -> peer.unjoin(CHANNEL.name()));
+        try (GossipPeer peer = network.start(options)) {
+            peer.join(snapshot).join().value();
+            assertThat(peer.ledger(CHANNEL).height()).isEqualTo(3);
+            assertThat(peer.health().join()).isEmpty();
+        }
+
+        PrivateFiles.deleteTree(storage);
+        StoppedPeer.restore(backups, 1, storage, Progress.NONE);
+        Files.delete(LedgerFile.DISAGREEMENTS.in(storage, CHANNEL));
+        assertThat(network.start(options).health().join()).isEmpty();
     }
 
     private static GossipPeer join(TestNetwork network, TestOrganisation organisation) throws Exception {

@@ -106,6 +106,9 @@ class PeerAdminTest {
                     .withCauseInstanceOf(NoStateException.class)
                     .withMessageContaining("is being rebuilt");
         }
+
+        awaitValidation();
+        assertThat(admin.snapshot(CHANNEL).join()).isNotEmptyDirectory();
     }
 
     @Test

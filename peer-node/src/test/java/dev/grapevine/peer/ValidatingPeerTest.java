@@ -173,7 +173,9 @@ class ValidatingPeerTest {
             peer.join(network.genesis).join().value();
             // Any configuration block before the one with the new CA does this.
             peer.revalidateIdentities().join();
+            assertThat(peer.health().join()).singleElement().asString().contains("excludes this peer");
             addCa(network, newCa);
+            eventually(() -> assertThat(peer.health().join()).isEmpty());
             network.submit(definition);
             assertThat(code(peer.ledger(CHANNEL), definition)).isEqualTo(TxValidationCode.VALID);
             peer.updateChaincodes(

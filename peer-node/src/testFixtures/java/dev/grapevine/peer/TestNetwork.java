@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.hyperledger.fabric.protos.common.Status;
@@ -163,7 +164,11 @@ public final class TestNetwork implements AutoCloseable {
         Block wanted = genesis(CHANNEL, List.of(changed));
         ChannelConfig next =
                 ChannelConfig.ofBlock(wanted, SignatureProvider.fastest()).value();
-        submit(ConfigChange.between(current, next.message().getChannelGroup())
+        submit(current, next.message().getChannelGroup());
+    }
+
+    void submit(ChannelConfig current, ConfigGroup changed) {
+        submit(ConfigChange.between(current, changed)
                 .signedBy(List.of(
                         org1.identity(org1.material().admin()),
                         ordering.identity(ordering.material().admin()))));

@@ -42,6 +42,9 @@ class FileIncarnationStoreTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("remove it");
+
+        Files.delete(file);
+        assertThat(new FileIncarnationStore(file).last()).isZero();
     }
 
     @Test

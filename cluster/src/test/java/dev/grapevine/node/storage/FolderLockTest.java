@@ -41,6 +41,7 @@ class FolderLockTest {
             assertThat(files).containsExactly(folder.resolve("format"));
         }
         assertThat(folder.resolve("format")).hasContent("3\n");
+        FolderLock.take(folder, new FolderFormat(3), Duration.ZERO, () -> false).close();
     }
 
     @Test
@@ -57,5 +58,9 @@ class FolderLockTest {
 
         assertThatThrownBy(() -> FolderLock.take(folder, FORMAT, Duration.ZERO, () -> false))
                 .hasMessageContaining("does not contain a valid format number");
+
+        Files.delete(folder.resolve("format"));
+        FolderLock.take(folder, FORMAT, Duration.ZERO, () -> false).close();
+        assertThat(folder.resolve("format")).hasContent("2\n");
     }
 }

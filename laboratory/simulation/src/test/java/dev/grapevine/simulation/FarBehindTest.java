@@ -8,6 +8,7 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.peer.replication.PeerPorts;
+import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault;
 import dev.grapevine.state.Lag;
@@ -18,6 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,6 +61,28 @@ class FarBehindTest {
         assertThat(scenario.peers())
                 .allSatisfy(peer ->
                         assertThat(lag(scenario, peer)).as("blocks behind").isLessThan(20));
+    }
+
+    @Test
+    void anOrganisationWithoutALeaderGetsItsBlocksOnceOneIsConfigured() {
+        Scenario scenario = Scenario.running(3, 1);
+        SimulatedPeer peer = scenario.peer(0);
+        restart(peer, settings -> settings.withElection(ElectionConfig.defaults()));
+        scenario.order(3);
+        scenario.network().run(Duration.ofMinutes(1));
+        assertThat(lag(scenario, peer)).isEqualTo(3);
+
+        restart(
+                peer,
+                settings -> settings.withElection(ElectionConfig.defaults().leading()));
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(10));
+    }
+
+    private static void restart(SimulatedPeer peer, UnaryOperator<PeerSettings> change) {
+        peer.crash();
+        peer.reconfigure(change);
+        peer.start();
     }
 
     private static long lag(Scenario scenario, SimulatedPeer peer) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
@@ -175,6 +176,33 @@ class HealthTest {
 
         lone.loop().execute(ledger.appends.remove());
         everybodyIsWellFor(2, scenario);
+    }
+
+    @Test
+    void aPeerThatFallsBehindIsWellAgainOnAFasterDisk() {
+        Scenario scenario = Scenario.running(37, 1);
+        SimulatedPeer lone = scenario.peer(0);
+        HeldLedger ledger = new HeldLedger();
+        lone.crash();
+        lone.standOn(ledger);
+        lone.start();
+        watch(lone);
+
+        // The ledger commits one block while three are ordered.
+        for (int round = 0; round < 60 && failures(lone).isEmpty(); round++) {
+            scenario.order(3);
+            scenario.network().run(Duration.ofSeconds(40));
+            lone.loop().execute(ledger.appends.remove());
+        }
+        assertThat(failures(lone)).map(ActiveCondition::condition).containsExactly(Condition.FALLING_BEHIND);
+
+        while (!ledger.appends.isEmpty()) {
+            lone.loop().execute(ledger.appends.remove());
+            scenario.network().run(Duration.ofMillis(100));
+        }
+        scenario.network().run(Duration.ofSeconds(10));
+        assertThat(lone.height()).isEqualTo(scenario.network().ordered());
+        assertThat(failures(lone)).isEmpty();
     }
 
     @Test

@@ -285,6 +285,9 @@ class BackupTest {
 
         assertThat(backUp().warning()).get().asString().startsWith("the backups [1] are kept");
         assertThat(backups.numbers()).containsExactly(3L, 1L);
+
+        backups.delete(1);
+        assertThat(backUp().warning()).isEmpty();
     }
 
     @Test
@@ -351,6 +354,14 @@ class BackupTest {
         Files.delete(id);
         assertThatThrownBy(this::backUp).hasMessageContaining("holds the backups of another peer");
         assertThat(backups.numbers()).containsExactly(1L);
+
+        ledgers.remove(OTHER);
+        Files.writeString(id, backups.read(1).source() + "\n");
+        assertThat(backUp().manifest().number()).isEqualTo(2);
+
+        Files.delete(id);
+        Files.move(backups.root(), root.resolve("moved-away"));
+        assertThat(backUp().manifest().number()).isOne();
     }
 
     @Test

@@ -186,6 +186,10 @@ class LedgerDamageTest {
             assertThat(first.height()).isEqualTo(1);
             assertThatThrownBy(this::open).hasMessageContaining("in use by another process");
         }
+
+        try (RocksLedger second = open()) {
+            assertThat(second.height()).isEqualTo(1);
+        }
     }
 
     @Test

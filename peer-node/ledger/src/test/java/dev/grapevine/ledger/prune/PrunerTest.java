@@ -301,6 +301,16 @@ class PrunerTest {
     }
 
     @Test
+    void aPruningEndsWhenDamageIsFoundMeanwhile() {
+        commit(shop());
+
+        assertThatThrownBy(() -> pruner().prune(2, Optional.empty(), status -> ledger.markDamaged("a bad page")))
+                .hasMessageContaining("a bad page. It cannot be pruned");
+
+        assertThat(ledger.first()).isZero();
+    }
+
+    @Test
     void aDiskWithoutRoomForAFlushLosesWholeFilesOfOldBlocks() throws IOException {
         fill(1);
         reopen();
@@ -381,6 +391,9 @@ class PrunerTest {
         pruneAll();
         commit(shop());
         assertThatThrownBy(() -> pruner().prune(3, archive, Progress.NONE)).hasMessageContaining("lacks block 1");
+
+        pruner().prune(3, Optional.of(folder.resolve("another")), Progress.NONE);
+        assertThat(folder.resolve("another/handmade/2.block")).exists();
     }
 
     @Test

@@ -288,6 +288,9 @@ class LedgerRepairTest {
         assertThat(blob).exists();
         assertThat(ledger.database().resolveSibling("repair")).doesNotExist();
         assertThat(ledger.database().resolveSibling("damaged")).exists();
+
+        ledger.repair(Beginning.GENESIS, this::fetch, Progress.NONE);
+        assertThat(ledger.open(LedgerRepairTest::answers)).isEqualTo(rightAnswers);
     }
 
     @Test
@@ -364,6 +367,9 @@ class LedgerRepairTest {
         assertThatThrownBy(() -> new LedgerRepair(NAME, ledger.database(), wrong, this::fetch)
                         .run(Beginning.GENESIS, Long.MAX_VALUE, Progress.NONE))
                 .hasMessageStartingWith("peer.localMspId is SampleOrg");
+
+        ledger.repair(Beginning.GENESIS, this::fetch, Progress.NONE);
+        assertThat(ledger.open(LedgerRepairTest::answers)).isEqualTo(rightAnswers);
     }
 
     @ParameterizedTest

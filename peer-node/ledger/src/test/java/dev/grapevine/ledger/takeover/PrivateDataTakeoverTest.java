@@ -15,6 +15,7 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.Receipt;
@@ -126,9 +127,13 @@ class PrivateDataTakeoverTest {
 
         CompletableFuture<Summary> summary = takeOver();
         firstLook.join();
+        assertThat(ledger.conditions().active())
+                .map(ActiveCondition::condition)
+                .containsExactly(Condition.IMPORTING, Condition.SCANNING);
         scanMayGoOn.complete(null);
 
         assertThat(summary.join()).isEqualTo(new Summary(2, 0, 1));
+        assertThat(ledger.conditions().active()).isEmpty();
         assertThat(Stream.of("early", "lost", "late")
                         .filter(key -> data.value(PRICES, copyFromUtf8(key)).isPresent()))
                 .containsExactly("early", "late");
