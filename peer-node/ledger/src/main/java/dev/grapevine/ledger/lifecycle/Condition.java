@@ -109,7 +109,11 @@ public enum Condition {
     }
 
     private final String phrase;
+
+    /** A record of enums is immutable. */
+    @SuppressWarnings("ImmutableEnumChecker")
     private final Row row;
+
     private final String remedy;
 
     Condition(String phrase, Row row, String remedy) {
