@@ -15,21 +15,25 @@ import java.util.function.Predicate;
  * @param ignored the channels that the peer only replicates
  */
 record ChannelChecks(ChannelLifecycles lifecycles, List<String> ignored) {
-    /** The conditions that need an operator. */
+    /** The conditions that need an operator. A channel that is only replicated need not be validated. */
     List<FailedCheck> health() {
-        return failing(active -> rule(active) == Rule.NO);
+        return failing(active ->
+                rule(active) == Rule.NO && !(active.condition() == Condition.VALIDATION_STOPPED && isIgnored(active)));
     }
 
     /** The conditions that keep clients away. A rollback blocks the proposals of all channels, so it is never ignored. */
     List<FailedCheck> readiness() {
-        return failing(active -> rule(active).refuses()
-                && (active.condition() == Condition.ROLLED_BACK
-                        || !ignored.contains(active.channel().name())));
+        return failing(active ->
+                rule(active).refuses() && (active.condition() == Condition.ROLLED_BACK || !isIgnored(active)));
     }
 
     /** The conditions that end by themselves. */
     List<FailedCheck> passing() {
         return failing(active -> rule(active) == Rule.LATER);
+    }
+
+    private boolean isIgnored(ActiveCondition active) {
+        return ignored.contains(active.channel().name());
     }
 
     private static Rule rule(ActiveCondition active) {

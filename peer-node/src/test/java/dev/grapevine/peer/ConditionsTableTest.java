@@ -296,7 +296,7 @@ class ConditionsTableTest {
 
         try (GossipPeer peer = startWith(condition)) {
             assertThat(names(peer.readiness().join(), condition)).isEqualTo(condition == Condition.ROLLED_BACK);
-            assertThat(names(peer.health().join(), condition)).isTrue();
+            assertThat(names(peer.health().join(), condition)).isEqualTo(condition == Condition.ROLLED_BACK);
         }
     }
 }

@@ -63,10 +63,11 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
         return findings;
     }
 
-    /** A fork is left to {@link #agreement}, since peers of earlier versions report it only there. */
+    /** A fork and a stopped validation have findings of their own, since peers of earlier versions report them too. */
     static List<Finding> conditions(String channel, List<ChannelCondition> conditions) {
         return conditions.stream()
                 .filter(condition -> !condition.getName().equals(Condition.FORKED.label()))
+                .filter(condition -> !condition.getName().equals(Condition.VALIDATION_STOPPED.label()))
                 .map(condition -> {
                     String what = "channel " + channel + " " + condition.getReason();
                     return condition.getNeedsOperator()
@@ -174,7 +175,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
 
     private static Finding channel(String name, ChannelStatusResponse status) {
         String height = "channel " + name + " is at height " + Long.toUnsignedString(status.getHeight());
-        if (!status.getValidationObstacle().isEmpty() && status.getConditionsCount() == 0) {
+        if (!status.getValidationObstacle().isEmpty()) {
             return Finding.note(height + " and is not validated: " + status.getValidationObstacle(), "", "");
         }
         if (status.hasCatchUp()) {

@@ -261,6 +261,11 @@ public final class AgreementWatch {
         return counting(disagreements.all()).findFirst().flatMap(disagreements::fork);
     }
 
+    /** As {@link #fork}, but a fork also counts while its block is validated again, until the new result has refuted it. */
+    public Optional<String> unrefutedFork() {
+        return fork().or(disagreements::anyFork);
+    }
+
     /** The outcome for each organisation of the channel. */
     public ChannelAgreement report() {
         return ChannelAgreement.newBuilder()

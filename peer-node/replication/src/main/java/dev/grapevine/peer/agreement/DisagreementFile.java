@@ -58,8 +58,7 @@ public final class DisagreementFile {
 
     /** Describes the fork that the stored entries show, for a ledger that is not open. */
     public Optional<String> fork(MspId ownOrganisation) {
-        Disagreements stored = new Disagreements(ownOrganisation, written);
-        return written.stream().flatMap(entry -> stored.fork(entry).stream()).findFirst();
+        return new Disagreements(ownOrganisation, written).anyFork();
     }
 
     List<Disagreement> entries() {

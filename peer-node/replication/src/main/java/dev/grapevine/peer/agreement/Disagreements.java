@@ -84,6 +84,10 @@ final class Disagreements {
                         + " agree with each other and differ from this peer " + entry.description());
     }
 
+    Optional<String> anyFork() {
+        return entries.values().stream().flatMap(entry -> fork(entry).stream()).findFirst();
+    }
+
     /** The other organisations that have this result. The own organisation does not count, because it probably runs the same software. */
     List<MspId> supporters(Disagreement entry) {
         return supporting(entry).sorted().toList();

@@ -80,7 +80,7 @@ public final class HealthWatch {
     }
 
     private void report(JoinedChannel channel, Conditions to) {
-        to.set(Condition.FORKED, channel.agreement().fork());
+        to.set(Condition.FORKED, channel.agreement().unrefutedFork());
         to.set(
                 Condition.NO_ORDERER,
                 Optional.of("its leader does, but submissions through this peer would fail")

@@ -312,6 +312,9 @@ class AgreementWatchTest {
 
         channel.validatedHeight = 2000;
         assertThat(channel.fork()).as("before the new result is read").isEmpty();
+        assertThat(channel.unrefutedFork())
+                .as("no snapshot may be taken in between")
+                .startsWith(FORK);
         channel.runSeconds(5);
 
         assertThat(channel.fork()).startsWith(FORK);

@@ -128,6 +128,10 @@ final class ModelledChannel {
         return watch.fork().orElse("");
     }
 
+    String unrefutedFork() {
+        return watch.unrefutedFork().orElse("");
+    }
+
     OrganisationAgreement with(String organisation) {
         return watch.report().getOrganisationsList().stream()
                 .filter(entry -> entry.getMspId().equals(organisation))
