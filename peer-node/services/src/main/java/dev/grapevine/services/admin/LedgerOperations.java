@@ -70,9 +70,9 @@ public final class LedgerOperations implements AutoCloseable {
         return call.outcome;
     }
 
-    /** Runs work that may take long and needs no turn. */
-    CompletableFuture<Void> beside(Runnable work) {
-        return CompletableFuture.runAsync(work, control);
+    /** The threads for work that may take long and needs no turn. */
+    Executor control() {
+        return control;
     }
 
     /** Begins a chain of futures with a value, or with a cancellation once the peer is stopping. */

@@ -50,7 +50,10 @@ public record LocalAdmin(
     @Override
     public CompletableFuture<Void> rebuild(ChannelId channel, long from) {
         return open(channel)
-                .thenCompose(served -> operations.beside(() -> served.ledger().rebuild(from)));
+                .thenComposeAsync(
+                        earlier -> open(channel)
+                                .thenAccept(served -> served.ledger().rebuild(from)),
+                        operations.control());
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.grapevine.services.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.services.NotJoinedException;
@@ -20,13 +21,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The peer stops, or leaves the channel, while calls wait for a service thread. */
+/** The peer stops, or leaves the channel, while calls wait for a thread. */
 class LocalAdminTest {
     private static final ChannelId CHANNEL = new ChannelId(RecordedLedger.NAME);
 
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private final LedgerOperations operations =
-            new LedgerOperations((wanted, progress) -> OperationReport.getDefaultInstance(), Runnable::run);
+            new LedgerOperations((wanted, progress) -> OperationReport.getDefaultInstance(), waiting::add);
 
     @AutoClose
     private final RecordedLedger ledger;
@@ -49,6 +50,7 @@ class LocalAdminTest {
     void leavingTheChannelFailsTheWaitingCalls() {
         List<CompletableFuture<?>> calls = callsOn(waiting::add);
 
+        ledger.channels.lifecycles().of(CHANNEL).enter(Phase.LEFT);
         ledger.channels.remove(CHANNEL).orElseThrow().ledger().close();
 
         assertAllFail(calls, NotJoinedException.class);

@@ -1,5 +1,6 @@
 package dev.grapevine.services.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
@@ -48,17 +49,27 @@ class SnapshotServiceTest {
     void aRequestNamesAChannelWhoseStateIsHere() {
         assertRefused("admin", "", "missing channel ID");
         assertRefused("admin", "other", "cannot find ledger for channel other");
-        assertRefused("admin", RecordedLedger.NAME, "to take a snapshot of: block 0 cannot be validated");
+
+        SignedSnapshotRequest request = request("admin", RecordedLedger.NAME);
+        SnapshotGrpc.SnapshotBlockingStub node = SnapshotGrpc.newBlockingStub(loopback.channel());
+        assertThatThrownBy(() -> node.generate(request))
+                .hasMessageStartingWith("UNKNOWN")
+                .hasMessageContainingAll("block 0 cannot be validated", "No snapshot can be taken");
+        assertThat(node.queryPendings(request).getBlockNumbersList()).isEmpty();
     }
 
-    private void assertRefused(String caller, String channel, String why) {
-        SignedSnapshotRequest request = SignedSnapshotRequest.newBuilder()
+    private static SignedSnapshotRequest request(String caller, String channel) {
+        return SignedSnapshotRequest.newBuilder()
                 .setRequest(SnapshotRequest.newBuilder()
                         .setSignatureHeader(SignatureHeader.newBuilder().setCreator(ByteString.copyFromUtf8(caller)))
                         .setChannelId(channel)
                         .build()
                         .toByteString())
                 .build();
+    }
+
+    private void assertRefused(String caller, String channel, String why) {
+        SignedSnapshotRequest request = request(caller, channel);
         SnapshotGrpc.SnapshotBlockingStub node = SnapshotGrpc.newBlockingStub(loopback.channel());
         assertThatThrownBy(() -> node.generate(request))
                 .hasMessageStartingWith("UNKNOWN")
