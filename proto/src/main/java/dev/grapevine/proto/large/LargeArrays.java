@@ -91,10 +91,16 @@ public final class LargeArrays {
         if (size > limit()) {
             return null;
         }
+        // A block that was stored under a larger heap can exceed all that the parent budget ever grants to clients.
+        long asked = Math.min(size, quota.limit());
+        // The parent budget does not reclaim memory within the reserve, although the next commit may need it.
+        BooleanSupplier hasRoom = () -> fits(size, quota) && (quota.used() == 0 || quota.fitsParent(asked));
+        boolean unused = collecting.runUnless(hasRoom);
         Charge charge = quota.open();
-        if (!collecting.runUnless(() -> fits(size, quota))) {
+        if (!fits(size, quota)) {
             charge.countRefusal();
-        } else if (charge.tryAdd(size)) {
+        } else if (charge.tryAdd(asked)) {
+            charge.add(size - asked);
             return allocate(size, charge);
         }
         shortUntil = clock.getAsLong() + SHORTAGE_NANOS;

@@ -38,6 +38,11 @@ public final class Quota {
         return refusals.get();
     }
 
+    /** Returns whether the parent budget has room for a further charge without reclaiming memory. */
+    public boolean fitsParent(long bytes) {
+        return parent.shortfall(this, bytes) <= 0;
+    }
+
     /** Returns an empty charge for a new holder. */
     public Charge open() {
         return new Charge(this);

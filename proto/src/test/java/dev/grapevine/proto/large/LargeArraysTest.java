@@ -65,6 +65,25 @@ class LargeArraysTest {
     }
 
     @Test
+    void aCommitCollectsTheGarbageInItsReserveWhileClientsHoldTheRest() {
+        budget.quota(Account.CHAINCODE).open().add(budget.limit(Account.Area.HEAP) - budget.reserve());
+        held[0] = memory.tryAllocate(LARGE);
+        assertThat(held[0] != null).isTrue();
+
+        held[0] = null;
+
+        assertThat(memory.tryAllocate(LARGE) != null).isTrue();
+    }
+
+    @Test
+    void anIdlePeerReadsAStoredBlockThatExceedsThePartForClients() {
+        held[0] = memory.tryAllocateForClient(2 * LARGE);
+
+        assertThat(held[0] != null).isTrue();
+        assertThat(budget.quota(Account.BLOCK_READS).used()).isEqualTo(2L * LARGE);
+    }
+
+    @Test
     void refusesNothingIfTheCollectorCannotBeRun() {
         LargeArrays uncollected = new LargeArrays(new ParentBudget(4L * LARGE), () -> now, () -> {});
         held[0] = uncollected.tryAllocate(2 * LARGE);
