@@ -114,7 +114,7 @@ class PeerScriptTest {
         int operations = Ports.free();
         Path data = prepareGoPeer(operations);
         Process process;
-        // The lock holds the peer in its start, as a long takeover does.
+        // The lock holds the peer in its start, before it opens its port.
         try (FolderLock predecessor = FolderLock.take(data, FolderFormat.CURRENT, Duration.ZERO, () -> false)) {
             process = start(
                     Map.of("FABRIC_CFG_PATH", folder.toString(), "FABRIC_LOGGING_FORMAT", "json"),
@@ -122,13 +122,15 @@ class PeerScriptTest {
                     "start",
                     "--peer-chaincodedev=false");
             awaitOutput(process, "Operations endpoint is listening", () -> {});
-            assertThat(get(operations, "/healthz").statusCode()).isEqualTo(200);
+            assertThat(get(operations, "/healthz").statusCode()).isEqualTo(503);
             assertThat(get(operations, "/readyz").statusCode()).isEqualTo(503);
         }
+        awaitOutput(process, "Copied the Go peer's blocks", () -> {});
         awaitOutput(
                 process,
                 "Started peer with ID=[peer0], network ID=[dev], address=[127.0.0.1:",
                 () -> assertThat(get(operations, "/healthz").statusCode()).isEqualTo(200));
+        assertThat(get(operations, "/healthz").statusCode()).isEqualTo(200);
 
         assertThat(output())
                 .containsPattern("Joining gossip network of channel lab with \\d organizations")
