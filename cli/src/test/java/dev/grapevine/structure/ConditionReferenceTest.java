@@ -1,6 +1,8 @@
 package dev.grapevine.structure;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.lifecycle.Condition;
@@ -10,6 +12,9 @@ import dev.grapevine.proto.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -28,15 +33,23 @@ class ConditionReferenceTest {
                 .map(Operation::label)
                 .collect(joining(" | ", "\n| condition | the channel… | ", " |\n"));
         String rule = "|---".repeat(Operation.values().length + 2) + "|\n";
-        String rows =
-                Stream.of(Condition.values()).map(ConditionReferenceTest::row).collect(joining());
+        Map<String, List<Condition>> byRules = Stream.of(Condition.values())
+                .collect(groupingBy(ConditionReferenceTest::rules, LinkedHashMap::new, toList()));
+        String rows = byRules.values().stream().map(ConditionReferenceTest::row).collect(joining());
         KeyReferenceTest.assertGenerated(file, page.substring(0, page.indexOf(BEGIN)) + BEGIN + heading + rule + rows);
     }
 
-    private static String row(Condition condition) {
+    /** Conditions with equal rules share a row. */
+    private static String row(List<Condition> conditions) {
+        return conditions.stream().map(Condition::label).collect(joining("`, `", "| `", "` | "))
+                + conditions.stream().map(Condition::phrase).collect(joining("; "))
+                + rules(conditions.get(0));
+    }
+
+    private static String rules(Condition condition) {
         return Stream.of(Operation.values())
                 .map(operation -> cell(condition.rule(operation)))
-                .collect(joining(" | ", "| `" + condition.label() + "` | " + condition.phrase() + " | ", " |\n"));
+                .collect(joining(" | ", " | ", " |\n"));
     }
 
     private static String cell(Rule rule) {

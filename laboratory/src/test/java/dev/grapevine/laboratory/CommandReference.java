@@ -15,6 +15,12 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The part of docs/commands.md that follows from the commands themselves. */
 final class CommandReference {
+    /** The introduction explains these options, so the sections only name them. */
+    static final List<String> SHARED_ROWS = List.of(
+            "| `-c`, `--channel NAME` | The channel. Required. |\n",
+            "| `-n`, `--chaincode NAME` | The chaincode that owns the keys. Required. |\n",
+            "| `--json` | Print one line of JSON instead of text. |\n");
+
     private CommandReference() {}
 
     /** All commands that do something, in the order of the help. */
@@ -85,6 +91,13 @@ final class CommandReference {
         if (rows.containsAll(callingRows())) {
             rows.removeAll(callingRows());
             text += " [Calls a node](#calling-a-node).";
+        }
+        List<String> shared = SHARED_ROWS.stream().filter(rows::contains).toList();
+        if (!shared.isEmpty()) {
+            rows.removeAll(shared);
+            text += shared.stream()
+                    .map(row -> row.split("[ ,]", -1)[1])
+                    .collect(Collectors.joining(" and ", " It takes ", "."));
         }
         return heading(command) + "\n" + text + "\n\n" + (rows.isEmpty() ? "" : table(rows));
     }

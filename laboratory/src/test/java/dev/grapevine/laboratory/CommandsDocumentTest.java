@@ -42,7 +42,7 @@ class CommandsDocumentTest {
 
     @Test
     void describesEveryCommandAndOptionAsTheHelpDoes() {
-        assertThat(document).contains(CommandReference.callingOptions());
+        assertThat(document).contains(CommandReference.callingOptions(), String.join("", CommandReference.SHARED_ROWS));
         assertThat(CommandReference.commands())
                 .allSatisfy(command -> assertThat(document).contains(CommandReference.section(command)));
     }
