@@ -35,15 +35,23 @@ class DocumentedNamesTest {
     private static Set<String> documented() throws IOException {
         Set<String> names = new TreeSet<>();
         List<String> callingOptions = new ArrayList<>();
+        List<List<String>> commonOptions = new ArrayList<>();
+        boolean isIntroduction = true;
         String command = "";
         for (String line : Files.readAllLines(DOCS.resolve("commands.md"))) {
             Matcher heading = COMMAND.matcher(line);
             String prefix = command + " ";
+            isIntroduction &= !line.startsWith("## ");
+            commonOptions.stream()
+                    .filter(aliases -> line.matches(".* It takes .*`" + aliases.get(0) + "`.*"))
+                    .forEach(aliases -> aliases.forEach(option -> names.add(prefix + option)));
             if (heading.matches()) {
                 command = heading.group(1);
                 names.add(command);
-            } else if (line.endsWith("(#calling-a-node).")) {
+            } else if (line.contains(" [Calls a node](#calling-a-node).")) {
                 callingOptions.forEach(option -> names.add(prefix + option));
+            } else if (line.startsWith("| `-") && isIntroduction) {
+                commonOptions.add(options(line).toList());
             } else if (line.startsWith("| `-") && command.isEmpty()) {
                 options(line).forEach(callingOptions::add);
             } else if (line.startsWith("| `-")) {
