@@ -208,7 +208,7 @@ final class PeerParts implements NodeParts {
         return node;
     }
 
-    /** What the status page shows besides the failed health checks: passing conditions, and chaincodes that do not run as they should. */
+    /** The status page shows these besides the failed health checks: passing conditions, and chaincodes that do not run as they should. */
     List<FailedCheck> notices() {
         return Stream.concat(checks.passing().stream(), chaincodeFaults().stream())
                 .toList();

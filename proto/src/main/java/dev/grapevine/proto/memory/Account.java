@@ -100,7 +100,7 @@ public enum Account {
         DIRECT
     }
 
-    /** Whom an account serves, which decides its priority in the parent budget. */
+    /** An account's role decides its priority in the parent budget. */
     public enum Role {
         CACHE,
         CLIENTS,

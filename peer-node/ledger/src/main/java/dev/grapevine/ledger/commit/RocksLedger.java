@@ -217,7 +217,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         return () -> changeListeners.remove(listener);
     }
 
-    /** What is wrong or unfinished in this ledger, and which operations it therefore refuses. */
+    /** Returns this ledger's conditions, which decide the operations that it refuses. */
     public Conditions conditions() {
         return store.conditions();
     }

@@ -2,7 +2,7 @@ package dev.grapevine.ledger.lifecycle;
 
 import java.util.Locale;
 
-/** What a {@link Condition} can prevent. Verification and repair are not listed, because no condition prevents them. */
+/** A {@link Condition} can prevent these operations. Verification and repair are not listed, because no condition prevents them. */
 public enum Operation {
     /** Passing the readiness check, so that a load balancer sends clients. */
     READY("The peer is not ready"),
