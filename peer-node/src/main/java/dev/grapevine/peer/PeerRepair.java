@@ -1,9 +1,11 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.pvtstore.PrivateSalvage;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.RepairOutcome;
@@ -11,12 +13,11 @@ import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.RepairedLedger;
-import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.services.ServedChannel;
 import java.io.IOException;
 import java.util.List;
@@ -52,8 +53,13 @@ record PeerRepair(
                                     .replaced()
                                     .isEmpty())) {
                 awaitTheRest(open.get(), ledger, TimeUnit.SECONDS.toNanos(request.getWaitSeconds()), progress);
+                ledger.setPrivateState(PeerVerification.audit(open.get(), new Pace(0, progress)));
             }
-            return Repairs.finish(ledgers, channel, ledger, ledger.getRebuilt() || open.isPresent());
+            // The files of an earlier repair may have the history that a snapshot lacks.
+            boolean isCounted = ledger.getRebuilt()
+                    || open.filter(intact -> intact.audit().state().chain().historyStart() == 0)
+                            .isPresent();
+            return Repairs.finish(ledgers, channel, ledger, isCounted);
         });
     }
 
@@ -65,10 +71,11 @@ record PeerRepair(
         Optional<RocksLedger> open =
                 find(channel).filter(ledger -> !ledger.conditions().has(Condition.UNWRITABLE));
         if (open.isPresent()) {
-            List<String> damage = verification.verify(open.get(), 0, progress).getDamageList();
+            VerifiedLedger verified = verification.verify(open.get(), 0, progress);
+            List<String> damage = verified.getDamageList();
             Chain chain = open.get().chain();
             if (damage.isEmpty()) {
-                return RepairOutcome.intact(chain.first(), chain.height());
+                return RepairOutcome.intact(chain.first(), chain.height(), verified.getPrivateState());
             }
             // A damaged ledger that is still serving may not open again, so it is not closed for a repair that cannot
             // begin.
@@ -89,12 +96,13 @@ record PeerRepair(
         long deadline = System.nanoTime() + patience;
         long least = Long.MAX_VALUE;
         for (int idle = 0; ; idle++) {
-            MissingPrivateData missing = reports.missingPrivateData(
+            ledger.requireOpen();
+            // The list is absent if peer.gossip.pvtData.enabled is false, and then no member is asked.
+            Optional<MissingPrivateData> missing = reports.missingPrivateData(
                             ledger.channel(), idle % LOOKS_PER_REQUEST == 0, PrivateSalvage.MAX_LISTED)
-                    .join()
-                    .orElseThrow(() -> new OperationRefusedException("channel " + ledger.channel() + " was closed"));
-            long sets = missing.getCollectionsList().stream()
-                    .mapToLong(MissingCollection::getSets)
+                    .join();
+            long sets = ledger.privateData().orElseThrow().missingCounts().stream()
+                    .mapToLong(MissingCount::sets)
                     .sum();
             long height = ledger.chain().height();
             long blocks = Math.max(0, formerHeight - height);
@@ -103,12 +111,9 @@ record PeerRepair(
                 idle = 0;
             }
             least = Math.min(least, sets);
-            result.setHeight(height)
-                    .setFormerHeight(formerHeight)
-                    .setMissingSets(sets)
-                    .clearMissing()
-                    .addAllMissing(missing.getSetsList());
-            if (sets + blocks == 0 || System.nanoTime() - deadline >= 0) {
+            result.setHeight(height).setFormerHeight(formerHeight).setMissingSets(sets);
+            missing.ifPresent(listed -> result.clearMissing().addAllMissing(listed.getSetsList()));
+            if ((blocks == 0 && (sets == 0 || missing.isEmpty())) || System.nanoTime() - deadline >= 0) {
                 return;
             }
             progress.report(ledger.channel() + ": waiting for " + blocks + " blocks and " + sets

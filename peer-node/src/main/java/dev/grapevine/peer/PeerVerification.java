@@ -2,6 +2,7 @@ package dev.grapevine.peer;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERIFIED_TIMESTAMP_SECONDS;
 
+import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.backup.PackageFiles;
 import dev.grapevine.ledger.commit.RocksLedger;
@@ -13,6 +14,7 @@ import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.PrivateStateAudit;
 import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.proto.admin.VerifyResult;
@@ -81,13 +83,34 @@ final class PeerVerification {
         }
         for (ServedChannel channel : channels.all()) {
             if (wanted.test(channel.id())) {
-                result.addLedgers(verify(channel.ledger(), rate, progress));
+                result.addLedgers(
+                        request.getOnlyPrivateState()
+                                ? VerifiedLedger.newBuilder()
+                                        .setChannel(channel.id().name())
+                                        .setPrivateState(audit(channel.ledger(), new Pace(rate << 20, progress)))
+                                        .build()
+                                : verify(channel.ledger(), rate, progress));
             }
         }
         if (request.hasChannel() && result.getLedgersCount() == 0) {
             throw new NotJoinedException(request.getChannel());
         }
-        return result.addAllDamagedPackages(PackageFiles.damageIn(data)).build();
+        return result.addAllDamagedPackages(request.getOnlyPrivateState() ? List.of() : PackageFiles.damageIn(data))
+                .build();
+    }
+
+    /** Compares the private values of an open ledger with their hashes. */
+    static PrivateStateAudit audit(RocksLedger ledger, Pace pace) {
+        if (ledger.conditions().has(Condition.IMPORTING)) {
+            return PrivateStateAudit.newBuilder()
+                    .setObstacle("the Go peer's private data is still being imported")
+                    .build();
+        }
+        PrivateStateAudit audit = ledger.privateData()
+                .orElseThrow()
+                .audit(bytes -> pace.read(bytes, ledger.channel() + ": auditing the private state"));
+        new AuditText(audit).logFaults(log, ledger.channel());
+        return audit;
     }
 
     /** Checks an open ledger. The rate is in MiB a second, and 0 for no limit. */
@@ -98,6 +121,10 @@ final class PeerVerification {
             progress.report(status);
         });
         List<String> damage = ledger.audit().run(pace);
+        VerifiedLedger.Builder verified = VerifiedLedger.newBuilder();
+        if (damage.isEmpty()) {
+            verified.setPrivateState(audit(ledger, pace));
+        }
         log.info(
                 "Verified a ledger: channel={} blocks={} bytesRead={} damage={}",
                 ledger.channel(),
@@ -110,8 +137,7 @@ final class PeerVerification {
             confirmed.add(ledger.channel());
         }
         record(ledger.channel());
-        return VerifiedLedger.newBuilder()
-                .setChannel(ledger.channel().name())
+        return verified.setChannel(ledger.channel().name())
                 .setBlocks(blocks)
                 .setBytes(pace.bytes())
                 .addAllDamage(damage)

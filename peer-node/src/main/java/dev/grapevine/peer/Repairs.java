@@ -1,5 +1,6 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.backup.PackageFiles;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
@@ -14,6 +15,7 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.RepairedLedger;
+import dev.grapevine.proto.admin.RepairedLedgerOrBuilder;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
@@ -126,7 +128,9 @@ public final class Repairs {
                 .setFormerHeight(outcome.formerHeight())
                 .setFetchedBlocks(outcome.fetchedBlocks())
                 .setRestoredSets(outcome.privateData().restored())
-                .setMissingSets(outcome.privateData().missing());
+                .setMissingSets(outcome.privateData().missing())
+                .setPrivateState(outcome.privateData().audit())
+                .setDropped(outcome.dropped().orElse(""));
         outcome.deviation().ifPresent(how -> ledger.setFailure("its files are replaced, but " + how));
         for (SetId set : outcome.privateData().someMissing()) {
             ledger.addMissingBuilder()
@@ -138,8 +142,17 @@ public final class Repairs {
         return ledger;
     }
 
+    /** Whether a ledger is repaired, and nothing is known to be missing or lost. */
+    public static boolean isWhole(RepairedLedgerOrBuilder ledger) {
+        return ledger.getFailure().isEmpty()
+                && ledger.getMissingSets() == 0
+                && ledger.getHeight() >= ledger.getFormerHeight()
+                && ledger.getDropped().isEmpty()
+                && !new AuditText(ledger.getPrivateState()).hasFailed();
+    }
+
     /**
-     * Deletes the damaged files if nothing is lacking. Otherwise they stay, since an expert may get more out of them.
+     * Deletes the damaged files if the audit has shown that nothing is lacking. Otherwise they stay, since an expert may get more out of them.
      *
      * @param isCounted whether this repair has counted what is missing; the check of an intact, closed ledger does not
      */
@@ -147,22 +160,20 @@ public final class Repairs {
             LedgerDirectory ledgers, ChannelId channel, RepairedLedger.Builder ledger, boolean isCounted)
             throws IOException {
         Replacement replacement = Replacement.of(ledgers.database(channel));
-        if (isCounted
-                && ledger.getFailure().isEmpty()
-                && ledger.getMissingSets() == 0
-                && ledger.getHeight() >= ledger.getFormerHeight()) {
+        if (isCounted && isWhole(ledger) && new AuditText(ledger.getPrivateState()).isComplete()) {
             replacement.deleteReplaced();
         }
         replacement
                 .replaced()
                 .forEach(kept -> ledger.addKept(kept.toAbsolutePath().toString()));
         log.info(
-                "Repair ended: channel={} rebuilt={} height={} fetchedBlocks={} missingPrivateWriteSets={} kept={}",
+                "Repair ended: channel={} rebuilt={} height={} fetchedBlocks={} missingPrivateWriteSets={} lostValues={} kept={}",
                 channel,
                 ledger.getRebuilt(),
                 ledger.getHeight(),
                 ledger.getFetchedBlocks(),
                 ledger.getMissingSets(),
+                ledger.getPrivateState().getLost(),
                 ledger.getKeptList());
         return ledger.build();
     }

@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import static dev.grapevine.ledger.lifecycle.Operation.ROLLBACK;
 
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -29,6 +30,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
@@ -94,12 +96,20 @@ public final class StoppedPeer {
 
     /**
      * Restores the backup of this number from the directory {@code backups}. A peer can then start on {@code target}.
+     * Private values that the backup lacks, and that no other peer can send, are logged.
      *
      * @throws IOException if the target is in use or not empty, or the backup is missing or damaged
      */
     public static void restore(Path backups, long number, Path target, Progress progress) throws IOException {
         BackupDirectory directory = new BackupDirectory(backups);
-        new Restore(directory, directory.read(number)).into(target, progress);
+        for (VerifiedLedger ledger : new Restore(directory, directory.read(number)).into(target, progress)) {
+            new AuditText(ledger.getPrivateState()).logFaults(LOG, new ChannelId(ledger.getChannel()));
+            if (ledger.getDamageCount() > 0) {
+                throw new IOException(
+                        "backup " + number + " is restored, but its ledger of channel " + ledger.getChannel()
+                                + " is damaged: " + ledger.getDamage(0) + "; run 'grapevine ledger repair'");
+            }
+        }
     }
 
     /**
@@ -191,6 +201,10 @@ public final class StoppedPeer {
                 ledgers.clearState(channel, validation);
                 LOG.info("Dropped the state, which the next start rebuilds: channel={}", channel);
             }
+            AuditText audit = new AuditText(outcome.privateData().audit());
+            if (outcome.rebuilt() && audit.hasFailed()) {
+                throw new IOException("its damaged ledger is repaired, but " + String.join("\n", audit.lines()));
+            }
         });
     }
 
@@ -220,6 +234,7 @@ public final class StoppedPeer {
                 .run(Beginning.GENESIS, neededHeight, Progress.announcing(LOG::warn));
         outcome.deviation()
                 .ifPresent(how -> LOG.warn("A repair has changed the results: channel={} reason={}", channel, how));
+        new AuditText(outcome.privateData().audit()).logFaults(LOG, channel);
         Repairs.finish(ledgers, channel, Repairs.describe(channel, outcome), outcome.rebuilt());
         return outcome;
     }

@@ -25,6 +25,7 @@ import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -189,9 +190,10 @@ final class BackupCommand implements Callable<Integer> {
     @Command(
             name = "restore",
             description = "Write a backup into an empty directory, on which a peer can then start. Run it as the"
-                    + " peer's user. If it is interrupted, run it again.",
+                    + " peer's user. If it is interrupted, run it again. The exit code is 1 if a restored ledger is damaged"
+                    + " or has lost a private value.",
             mixinStandardHelpOptions = true)
-    void restore(
+    int restore(
             @Mixin Output output,
             @Mixin Selection selection,
             @Option(
@@ -200,15 +202,28 @@ final class BackupCommand implements Callable<Integer> {
                             paramLabel = "DIR",
                             description = "The new peer.fileSystemPath.")
                     Path target) {
-        Manifest restored = attempt(output, progress -> {
-            Manifest backup = selection.backup();
-            new Restore(selection.backups(), backup).into(target, progress);
-            return backup;
-        });
-        output.print(
-                json(restored),
-                "restored backup " + restored.number() + " of " + restored.time() + " into " + target + ": "
-                        + text(restored.heights()));
+        Manifest backup = attempt(output, progress -> selection.backup());
+        ObjectNode json = json(backup);
+        ObjectNode audits = json.putObject("ledgers");
+        List<String> lines = new ArrayList<>(List.of("restored backup " + backup.number() + " of " + backup.time()
+                + " into " + target + ": " + text(backup.heights())));
+        boolean failed = false;
+        for (var ledger :
+                attempt(output, progress -> new Restore(selection.backups(), backup).into(target, progress))) {
+            AuditOutput audit = new AuditOutput(ledger.getPrivateState());
+            ObjectNode entry = audits.putObject(ledger.getChannel());
+            if (ledger.getDamageCount() > 0) {
+                entry.put("damage", ledger.getDamage(0));
+                lines.add(ledger.getChannel() + " is damaged: " + ledger.getDamage(0)
+                        + "; run 'grapevine ledger repair'");
+            } else {
+                audit.addTo(entry);
+                audit.lines().forEach(line -> lines.add(ledger.getChannel() + ":" + line.substring(1)));
+            }
+            failed |= ledger.getDamageCount() > 0 || audit.hasFailed();
+        }
+        output.print(json, String.join("\n", lines));
+        return failed ? 1 : 0;
     }
 
     @Command(

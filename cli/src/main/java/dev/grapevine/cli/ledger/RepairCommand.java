@@ -8,6 +8,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.node.NodeCommand;
+import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.Repairs;
 import dev.grapevine.peer.config.PeerConfiguration;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Option;
             "Repair a peer's damaged ledgers. Intact blocks and private data are kept, damaged ones are fetched from other"
                     + " nodes, and state and indexes are computed anew. An intact ledger is only checked.",
             "Only for administrators of its organisation. A damaged channel is closed meanwhile. Interrupting the command"
-                    + " is safe. The exit code is 1 if anything is still damaged or missing."
+                    + " is safe. The exit code is 1 if anything is still damaged, missing or lost."
         },
         mixinStandardHelpOptions = true)
 final class RepairCommand implements Callable<Integer> {
@@ -92,7 +93,7 @@ final class RepairCommand implements Callable<Integer> {
                 ? ofStopped(request)
                 : node.operate(LedgerOperation.newBuilder().setRepair(request)).getRepair();
         boolean whole = result.getDamagedPackagesCount() == 0
-                && result.getLedgersList().stream().allMatch(RepairCommand::isWhole);
+                && result.getLedgersList().stream().allMatch(Repairs::isWhole);
         ObjectNode json = Json.object().put("whole", whole);
         ArrayNode ledgers = json.putArray("ledgers");
         List<String> lines = new ArrayList<>();
@@ -137,17 +138,12 @@ final class RepairCommand implements Callable<Integer> {
         });
     }
 
-    private static boolean isWhole(RepairedLedger ledger) {
-        return ledger.getFailure().isEmpty()
-                && ledger.getMissingSets() == 0
-                && ledger.getHeight() >= ledger.getFormerHeight();
-    }
-
     private List<String> text(RepairedLedger ledger) {
         String channel = ledger.getChannel();
         if (!ledger.getFailure().isEmpty()) {
             return List.of(channel + " is not repaired: " + ledger.getFailure());
         }
+        AuditOutput audit = new AuditOutput(ledger.getPrivateState());
         List<String> lines = new ArrayList<>();
         lines.add(
                 ledger.getRebuilt()
@@ -158,7 +154,7 @@ final class RepairCommand implements Callable<Integer> {
                                         ledger.getHeight() - 1,
                                         ledger.getFetchedBlocks(),
                                         ledger.getRestoredSets())
-                        : channel + " is intact");
+                        : channel + (audit.hasFailed() ? " has intact files" : " is intact"));
         if (ledger.getHeight() < ledger.getFormerHeight()) {
             lines.add("  blocks %d to %d are missing; the peer endorses nothing until it has them again"
                     .formatted(ledger.getHeight(), ledger.getFormerHeight() - 1));
@@ -174,12 +170,12 @@ final class RepairCommand implements Callable<Integer> {
                 lines.add("    and " + (ledger.getMissingSets() - ledger.getMissingCount()) + " more");
             }
         }
-        if (ledger.getRebuilt() && isWhole(ledger)) {
-            lines.add(
-                    "  nothing is lost"
-                            + (snapshot == null
-                                    ? ""
-                                    : " but what the snapshot lacks: the earlier blocks, their history and their overwritten private values"));
+        if (!ledger.getDropped().isEmpty()) {
+            lines.add("  " + ledger.getDropped());
+        }
+        lines.addAll(audit.lines());
+        if (ledger.getRebuilt() && Repairs.isWhole(ledger) && new AuditText(ledger.getPrivateState()).isComplete()) {
+            lines.add("  nothing is lost");
         }
         return lines;
     }
@@ -196,7 +192,9 @@ final class RepairCommand implements Callable<Integer> {
                 .put("missing_blocks", Math.max(0, ledger.getFormerHeight() - ledger.getHeight()))
                 .put("fetched_blocks", ledger.getFetchedBlocks())
                 .put("kept_sets", ledger.getRestoredSets())
-                .put("missing_sets", ledger.getMissingSets());
+                .put("missing_sets", ledger.getMissingSets())
+                .put("dropped", ledger.getDropped());
+        new AuditOutput(ledger.getPrivateState()).addTo(json);
         ArrayNode missing = json.putArray("missing");
         ledger.getMissingList()
                 .forEach(set -> missing.addObject()

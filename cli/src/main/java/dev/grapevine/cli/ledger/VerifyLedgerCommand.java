@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
         description = {
             "Check a running peer's ledgers for damage: the checksums of their files, their hash chains, and their"
                     + " private data against its hashes. The chaincode packages are checked too.",
-            "Only for administrators of its organisation. The exit code is 1 if anything is damaged."
+            "Only for administrators of its organisation. The exit code is 1 if anything is damaged, or a private"
+                    + " value is lost."
         },
         mixinStandardHelpOptions = true)
 final class VerifyLedgerCommand implements Callable<Integer> {
@@ -58,20 +59,28 @@ final class VerifyLedgerCommand implements Callable<Integer> {
         VerifyResult result =
                 node.operate(LedgerOperation.newBuilder().setVerify(request)).getVerify();
         boolean damaged = result.getLedgersList().stream().anyMatch(ledger -> ledger.getDamageCount() > 0);
-        ObjectNode json = Json.object().put("intact", !damaged && result.getDamagedPackagesCount() == 0);
+        boolean lost = result.getLedgersList().stream()
+                .anyMatch(ledger -> new AuditOutput(ledger.getPrivateState()).hasFailed());
+        ObjectNode json = Json.object().put("intact", !damaged && !lost && result.getDamagedPackagesCount() == 0);
         ArrayNode ledgers = json.putArray("ledgers");
         List<String> lines = new ArrayList<>();
         for (VerifiedLedger ledger : result.getLedgersList()) {
-            ArrayNode damage = ledgers.addObject()
-                    .put("channel", ledger.getChannel())
+            ObjectNode entry = ledgers.addObject();
+            ArrayNode damage = entry.put("channel", ledger.getChannel())
                     .put("blocks", ledger.getBlocks())
                     .put("bytes_read", ledger.getBytes())
                     .putArray("damage");
             ledger.getDamageList().forEach(damage::add);
+            AuditOutput audit = new AuditOutput(ledger.getPrivateState());
             lines.add(
                     ledger.getDamageCount() == 0
-                            ? ledger.getChannel() + " is intact: " + ledger.getBlocks() + " blocks"
+                            ? ledger.getChannel() + (audit.hasFailed() ? " has intact files: " : " is intact: ")
+                                    + ledger.getBlocks() + " blocks"
                             : ledger.getChannel() + " is damaged:\n  " + String.join("\n  ", ledger.getDamageList()));
+            if (ledger.hasPrivateState()) {
+                audit.addTo(entry);
+                lines.addAll(audit.lines());
+            }
         }
         if (damaged) {
             lines.add("run 'grapevine ledger repair'");

@@ -2,7 +2,10 @@ package dev.grapevine.peer.takeover;
 
 import dev.grapevine.ledger.rocks.RocksLibrary;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.takeover.ChannelSurvey;
 import dev.grapevine.ledger.takeover.GoPeerSurvey;
+import dev.grapevine.ledger.takeover.RenewedKeys;
+import dev.grapevine.ledger.takeover.RenewedKeys.Renewed;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.doctor.Finding;
@@ -10,6 +13,7 @@ import dev.grapevine.peer.config.GoPeerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.shadow.Adoption;
 import dev.grapevine.peer.shadow.ShadowDirectory;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.memory.ParentBudget;
 import dev.grapevine.proto.settings.LedgerKeys;
@@ -60,7 +64,7 @@ public final class TakeoverCheck {
         return progress;
     }
 
-    /** Runs all checks, which reads every block once. */
+    /** Runs all checks, which reads every block. */
     public List<Finding> run() {
         Path snapshots = configuration.services().snapshots().orElse(directory.resolve("snapshots"));
         PackageCheck packages = new PackageCheck(configuration, environment);
@@ -68,19 +72,8 @@ public final class TakeoverCheck {
         checkIdentity();
         checkProcess();
         LongAdder saved = new LongAdder();
-        List<Finding> ledgers = examine(
-                "the ledgers",
-                () -> new GoPeerSurvey(directory, snapshots)
-                                .channels(
-                                        (channel, block) -> {
-                                            if (block % 10_000 == 0 || block == 1) {
-                                                progress = "reading channel " + channel + " at block " + block;
-                                            }
-                                        },
-                                        saved::add)
-                                .stream()
-                                .flatMap(survey -> new ChannelCheck(survey, directory).run().stream())
-                                .toList());
+        List<Finding> ledgers =
+                examine("the ledgers", () -> checkLedgers(new GoPeerSurvey(directory, snapshots), saved));
         step("the data directory", new DirectoryCheck(directory, snapshots, saved.sum() + checkShadow())::run);
         findings.addAll(ledgers);
         step("the external builders", packages::builders);
@@ -93,6 +86,30 @@ public final class TakeoverCheck {
             findings.add(Finding.good("Grapevine can replace the Go peer of " + directory));
         }
         return findings;
+    }
+
+    private List<Finding> checkLedgers(GoPeerSurvey peer, LongAdder saved) throws IOException {
+        List<Finding> found = new ArrayList<>();
+        for (ChannelSurvey survey : peer.channels(this::reportBlock, saved::add)) {
+            found.addAll(new ChannelCheck(survey, directory).run());
+            if (configuration.services().stateDatabase() == StateDatabase.COUCHDB
+                    && survey.failure().isEmpty()) {
+                progress = "searching channel " + survey.channel() + " for renewed private keys";
+                List<Renewed> keys = RenewedKeys.find(
+                        peer,
+                        survey.channel(),
+                        survey.height(),
+                        configuration.node().localMspId());
+                found.addAll(new RenewedKeyCheck(survey.channel(), survey.height(), keys).run());
+            }
+        }
+        return found;
+    }
+
+    private void reportBlock(ChannelId channel, long block) {
+        if (block % 10_000 == 0 || block == 1) {
+            progress = "reading channel " + channel + " at block " + block;
+        }
     }
 
     private void step(String subject, Step step) {

@@ -36,7 +36,7 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
     static final String LEDGERS = LedgerFile.ROOT;
 
     /** No channel has this name, and a start deletes every directory of the ledgers that begins with an underscore. */
-    private static final String LINKS = "_+backup";
+    static final String SCRATCH = "_+backup";
 
     /** These are RocksDB's lock and its log messages, temporary files, and the options and the height, which are written anew. */
     private static final Pattern SKIPPED = Pattern.compile("LOCK|LOG.*|.*\\.(new|dbtmp)|trial|height|OPTIONS-.*");
@@ -67,7 +67,7 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
         require(conditions);
         // The notes come first: a note that is older than the database only makes the peer repeat a step.
         addNotes();
-        Path links = data.resolve(LEDGERS).resolve(LINKS);
+        Path links = data.resolve(LEDGERS).resolve(SCRATCH);
         PrivateFiles.deleteTree(links);
         try {
             PrivateFiles.createFolder(links);

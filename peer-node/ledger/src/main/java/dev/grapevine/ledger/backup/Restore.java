@@ -2,11 +2,17 @@ package dev.grapevine.ledger.backup;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.backup.Manifest.Part;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.pvtstore.ValueAudit;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.VerifiedLedger;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,6 +21,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +42,11 @@ public record Restore(BackupDirectory backups, Manifest backup) {
     /** A new volume, or a start or restore that has failed at once, leaves these. */
     private static final Set<String> HARMLESS = Set.of("lost+found", DirectoryLock.FILE, PeerBackup.FORMAT + ".new");
 
-    /** Restores the backup. It fails if the directory is in use or not empty, or the backup is damaged. */
-    public void into(Path target, Progress progress) throws IOException {
+    /**
+     * Restores the backup, and returns the audit of each ledger. It fails if the directory is in use or not empty, or the backup's files are
+     * damaged. A ledger that was damaged before its backup is restored, since a repair can still use it.
+     */
+    public List<VerifiedLedger> into(Path target, Progress progress) throws IOException {
         DurableFile format = new DurableFile(target.resolve(PeerBackup.FORMAT));
         requireEmpty(target, format);
         PrivateFiles.createFolder(target);
@@ -56,9 +66,41 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             for (String directory : backup.directories()) {
                 PrivateFiles.createFolder(target.resolve(directory));
             }
+            // Opening a restored ledger would upgrade it, and the operator may be returning to an earlier version.
+            List<VerifiedLedger> ledgers =
+                    audit(target.resolve(ChannelBackup.LEDGERS).resolve(ChannelBackup.SCRATCH), progress);
             syncDirectories(target);
             format.replace(number.toByteArray());
+            return ledgers;
         }
+    }
+
+    /** Opens each ledger in a scratch directory, which is deleted afterwards, and audits its height and its private state. */
+    private List<VerifiedLedger> audit(Path scratch, Progress progress) throws IOException {
+        List<VerifiedLedger> ledgers = new ArrayList<>();
+        for (Map.Entry<ChannelId, Long> height : backup.heights().entrySet()) {
+            ChannelId channel = height.getKey();
+            VerifiedLedger.Builder ledger = VerifiedLedger.newBuilder().setChannel(channel.name());
+            try {
+                new Verification(backups, backup).layOut(channel, scratch);
+                try (BlockStore store = BlockStore.open(channel, scratch.resolve(ChannelBackup.chain(channel)))) {
+                    store.run(open -> open.db().pauseBackgroundWork());
+                    Chain chain = new Chain(store);
+                    if (chain.height() < height.getValue()) {
+                        ledger.addDamage("it has only " + chain.height() + " of " + height.getValue() + " blocks");
+                    }
+                    ledger.setBlocks(chain.height() - chain.first())
+                            .setPrivateState(ValueAudit.ofClosed(new RocksStateStore(store))
+                                    .run(bytes -> progress.report("auditing the private state of channel " + channel)));
+                }
+            } catch (LedgerException e) {
+                ledger.addDamage(e.damage().orElseThrow(() -> e));
+            } finally {
+                PrivateFiles.deleteTree(scratch);
+            }
+            ledgers.add(ledger.build());
+        }
+        return ledgers;
     }
 
     /** Writes only a channel's database into an empty directory, and checks it. */

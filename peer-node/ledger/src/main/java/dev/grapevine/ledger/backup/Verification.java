@@ -134,7 +134,7 @@ public record Verification(BackupDirectory backups, Manifest backup) {
                 + "\nDelete these files and make a new backup, which then copies them again";
     }
 
-    private void layOut(ChannelId channel, Path scratch) throws IOException {
+    void layOut(ChannelId channel, Path scratch) throws IOException {
         Restore restore = new Restore(backups, backup.restrictedTo(channel));
         for (Map.Entry<String, List<Part>> entry : restore.files().entrySet()) {
             Path file = scratch.resolve(entry.getKey());

@@ -154,6 +154,17 @@ public final class BlockStore extends ChannelDatabase {
         return base;
     }
 
+    /** The first block of the key history. A pruning keeps the history and the validation codes of its blocks, and a snapshot has neither. */
+    public long historyStart() {
+        return use(open -> {
+            try (RocksIterator verdicts = open.db().newIterator(open.of(Table.VERDICTS))) {
+                verdicts.seekToFirst();
+                verdicts.status();
+                return Math.min(base.height(), verdicts.isValid() ? Keys.number(verdicts.key()) : Long.MAX_VALUE);
+            }
+        });
+    }
+
     /** How many blocks there are, those before the first included. For the thread that writes. */
     public long height() {
         return height;

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.Policy;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.MissingCount;
@@ -20,6 +21,7 @@ import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.statedb.StateSnapshot;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.PrivateStateAudit;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -123,6 +126,21 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
                 done);
     }
 
+    /** Stores those of some values whose hashes the state has, with or without their write sets. The result is their number. */
+    public void recover(List<PlainValue> values, BiConsumer<@Nullable Long, @Nullable Throwable> done) {
+        writer.add(() -> values.stream().filter(value -> value.recover(tables)).count(), true, done);
+    }
+
+    /** Compares the values with their hashes, as {@link ValueAudit#run} does. */
+    public PrivateStateAudit audit(LongConsumer read) {
+        return ValueAudit.of(tables, state.get()).run(read);
+    }
+
+    /** Tells the listeners that the import of a Go peer's private data has ended. */
+    public void announceImport() {
+        tables.tell(PrivateDataListener::listChanged);
+    }
+
     @Override
     public <T> void read(Supplier<T> query, BiConsumer<@Nullable T, @Nullable Throwable> done) {
         var unused = CompletableFuture.supplyAsync(query, readers)
@@ -195,10 +213,14 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
                 .findFirst();
     }
 
-    /** Whether the state has yet to reach a block, as during a rebuild; until then nobody gets the block's sets. Does not block. */
+    /**
+     * Whether it is too early to say which write sets a block has: the state has yet to reach the block, as during a rebuild, or a Go peer's
+     * private data is being imported. Does not block.
+     */
     public boolean isPending(long block) {
         CurrentState now = state.get();
-        return now.obstacle() == null && !now.isCommitted(block);
+        return (now.obstacle() == null && !now.isCommitted(block))
+                || tables.chain.conditions().has(Condition.IMPORTING);
     }
 
     /** Whether any write set of this or a later block is stored. */

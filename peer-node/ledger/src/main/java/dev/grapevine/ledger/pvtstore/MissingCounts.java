@@ -30,6 +30,11 @@ final class MissingCounts {
                         (old, more) -> old + more == 0 ? null : old + more);
     }
 
+    boolean lacksAny(Space collection) {
+        Map<Long, Long> minutes = sets.get(collection);
+        return minutes != null && !minutes.isEmpty();
+    }
+
     /** The collections that lack any set. */
     List<MissingCount> list() {
         List<MissingCount> counts = new ArrayList<>();

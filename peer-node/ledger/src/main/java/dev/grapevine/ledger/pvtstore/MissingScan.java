@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.privatedata.ExpectedSet;
@@ -56,8 +57,9 @@ final class MissingScan {
 
     /** Sets the channel's condition from the stored position, while nothing is committed. */
     static void report(PrivateTables tables) {
-        boolean isDone = Arrays.equals(tables.chain.get(Table.NOTES, POSITION).orElse(null), DONE);
-        tables.chain.conditions().set(Condition.SCANNING, isDone ? Optional.empty() : Optional.of(UNFINISHED));
+        tables.chain
+                .conditions()
+                .set(Condition.SCANNING, isDone(tables.chain) ? Optional.empty() : Optional.of(UNFINISHED));
     }
 
     /** The number of the lowest block that is scanned, followed by the next key of the state; null before the first step. */
@@ -67,13 +69,13 @@ final class MissingScan {
 
     /** Whether the note of a set is complete. Those of a snapshot gather their keys until the scan ends. */
     Predicate<SetId> complete() {
-        boolean done = isDone();
+        boolean done = isDone(tables.chain);
         return set -> done || set.place().block() >= tables.chain.base().height();
     }
 
     /** Whether the scan is over, so that every set which this peer lacks has its note. */
-    private boolean isDone() {
-        return Arrays.equals(position(), DONE);
+    static boolean isDone(BlockStore chain) {
+        return Arrays.equals(chain.get(Table.NOTES, POSITION).orElse(null), DONE);
     }
 
     /** Whether a set of a committed block has a note by now, if it is missing. */

@@ -144,15 +144,16 @@ final class PrivateBatch {
         for (PrivateSet.Write write : set.writes()) {
             StateEntry entry = hashed.apply(write.keyHash());
             if (entry != null && !write.value().isEmpty() && write.valueHash().equals(entry.value())) {
-                batch.put(
-                        open.of(Table.PRIVATE_KEYS),
-                        StateKeys.entry(collection, write.keyHash()),
-                        PrivateRows.value(write.key(), write.value()));
-                stateWrite.reportPrivate(collection, write.key(), write.value());
+                putValue(collection, write.keyHash(), write.key(), write.value());
                 keys.add(write.key());
             }
         }
         return keys;
+    }
+
+    void putValue(Space collection, ByteString keyHash, ByteString key, ByteString value) throws RocksDBException {
+        batch.put(open.of(Table.PRIVATE_KEYS), StateKeys.entry(collection, keyHash), PrivateRows.value(key, value));
+        stateWrite.reportPrivate(collection, key, value);
     }
 
     /** Removes the value of a key hash. Few hashes have a value here, and a tombstone takes space too. */

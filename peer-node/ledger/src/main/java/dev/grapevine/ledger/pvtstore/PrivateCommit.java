@@ -57,6 +57,9 @@ final class PrivateCommit {
         for (HashedSet set : block.privateSets()) {
             claim(set);
         }
+        if (earlier.isRepeated()) {
+            new OutlivedValues(changes, tables.counts, block).add();
+        }
         removePushes();
         for (CollectionHistory.Change change : block.collections()) {
             followMembers(change);

@@ -1,14 +1,20 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.Sha256;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The keys and values of the tables of private data. */
 public final class PrivateRows {
@@ -20,6 +26,9 @@ public final class PrivateRows {
 
     private static final byte SET = 1;
     private static final byte EMBARGO = 2;
+    /** No mention has a later place. */
+    static final Height LAST_PLACE = new Height(Long.MAX_VALUE, 0);
+
     /** Length of a place in a row. */
     static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
@@ -90,6 +99,18 @@ public final class PrivateRows {
         return new SetId(new Height(row.getLong(), row.getInt()), Space.ofQualifiedName(ByteString.copyFrom(row)));
     }
 
+    /** The write set that a row holds, or of which it is a mention; empty for any other row. */
+    public static Optional<SetId> setNamedBy(Table table, byte[] key, byte[] value) {
+        if (table == Table.PRIVATE_SETS) {
+            return Optional.of(set(key));
+        }
+        return table == Table.PRIVATE_KEYS
+                        && value.length == 0
+                        && StateKeys.key(key).size() >= PLACE_BYTES
+                ? Optional.of(new SetId(placeOfMention(key), Space.ofQualifiedName(StateKeys.space(key))))
+                : Optional.empty();
+    }
+
     /** The beginning of the keys of a transaction's sets. */
     static byte[] place(Height place) {
         return ByteBuffer.allocate(PLACE_BYTES)
@@ -111,6 +132,11 @@ public final class PrivateRows {
     /** The row that says that a set, stored or missing, names a key, or that a transaction purges the key. Such rows follow the key's value. */
     static byte[] mention(Space collection, ByteString keyHash, Height place) {
         return join(StateKeys.entry(collection, keyHash), place(place));
+    }
+
+    /** Whether a row that begins with the key of a value's row is one of that key's mentions. */
+    static boolean isMention(byte[] row, byte[] ofValue) {
+        return row.length == ofValue.length + PLACE_BYTES && TableRows.beginsWith(row, ofValue);
     }
 
     /** Such a row for the same key at another place. */
@@ -141,6 +167,16 @@ public final class PrivateRows {
     /** The plain key of such a row. */
     public static ByteString keyOf(byte[] row) {
         return ByteString.copyFrom(row, Integer.BYTES, ByteBuffer.wrap(row).getInt());
+    }
+
+    /** Whether such a row has the value of a hash in the state. */
+    static boolean matches(byte @Nullable [] row, @Nullable StateEntry hashed) {
+        if (row == null || hashed == null || !isValue(row)) {
+            return false;
+        }
+        int start = Integer.BYTES + ByteBuffer.wrap(row).getInt();
+        return Sha256.of(UnsafeByteOperations.unsafeWrap(row, start, row.length - start))
+                .equals(hashed.value());
     }
 
     /** The value of such a row. */

@@ -1,6 +1,8 @@
 package dev.grapevine.ledger.pvtstore;
 
+import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
@@ -11,10 +13,13 @@ import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.admin.PrivateStateAudit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +51,9 @@ public final class PrivateSalvage {
      * The write sets of committed transactions.
      *
      * @param someMissing up to {@link #MAX_LISTED} of the missing ones
+     * @param audit the comparison of the restored values with the new state
      */
-    public record Result(long restored, long missing, List<SetId> someMissing) {}
+    public record Result(long restored, long missing, List<SetId> someMissing, PrivateStateAudit audit) {}
 
     public PrivateSalvage(PrivateTables tables, SalvagedRows rows) {
         this.tables = tables;
@@ -76,8 +82,8 @@ public final class PrivateSalvage {
         });
     }
 
-    /** Call this after the blocks are validated. */
-    public Result restore(CurrentState now, Progress progress) {
+    /** Call this after the blocks are validated. {@code fullHeight} includes the blocks that have yet to return. */
+    public Result restore(CurrentState now, long fullHeight, Progress progress) {
         MissingScan scan = new MissingScan(tables, () -> now);
         while (scan.step()) {
             progress.report("listing the private data");
@@ -86,10 +92,50 @@ public final class PrivateSalvage {
             progress.report("restored " + restored + " private write sets");
             restore(now, PrivateRows.set(key), MissingNote.parse(note));
         }));
+        recoverValues(progress);
         keepSetsOfLaterBlocks(now);
         keepPushes(now);
         tables.write(changes -> Erasure.order(changes, tables.now()));
-        return new Result(restored, missing, someMissing);
+        return new Result(
+                restored,
+                missing,
+                someMissing,
+                ValueAudit.of(tables, now)
+                        .expecting(fullHeight)
+                        .run(bytes -> progress.report("auditing the private state")));
+    }
+
+    /**
+     * Returns the collection of one of the write sets that this organisation cannot have had, which shows that the ledger is another
+     * organisation's. A ledger that lacks its newest blocks may have yet to admit the organisation, except to an implicit collection.
+     */
+    public Optional<Space> foreignCollection(CurrentState now, Collection<SetId> former, boolean hasAllBlocks) {
+        CollectionLookup collections = new CollectionLookup(tables.chain, now);
+        return former.stream()
+                .filter(set -> Definitions.isOfOrganisation(set.collection())
+                        || (hasAllBlocks && now.isCommitted(set.block())))
+                .filter(set -> collections.today(set.collection()).isPresent()
+                        && collections.since(set).noneMatch(tables::keeps))
+                .map(SetId::collection)
+                .findFirst();
+    }
+
+    /** A change of its metadata renews a key, whose value then outlives its write set, or belongs to an earlier one than a snapshot says. */
+    private void recoverValues(Progress progress) {
+        rows.each(Table.PRIVATE_KEYS, ALL, (key, row) -> {
+            progress.report("restoring the private values");
+            if (PrivateRows.isValue(row) && Bytes.contains(key, (byte) 0)) {
+                Space collection = Space.ofQualifiedName(StateKeys.space(key));
+                new PlainValue(collection, PrivateRows.keyOf(row), PrivateRows.valueOf(row)).recover(tables);
+            }
+        });
+        rows.each(Table.PRIVATE_SETS, ALL, (key, set) -> {
+            progress.report("restoring the private values");
+            if (key.length > PrivateRows.PLACE_BYTES) {
+                PlainValue.in(PrivateRows.set(key).collection(), ByteString.copyFrom(set))
+                        .forEach(value -> value.recover(tables));
+            }
+        });
     }
 
     /** A write set has up to three copies: its own row, the row in which it was pushed, and the rows of its values. */

@@ -81,8 +81,8 @@ final class Purges {
             changes.removeValue(key.collection(), key.hash());
             byte[] row = StateKeys.entry(key.collection(), key.hash());
             TableRows.each(changes.open, Table.PRIVATE_KEYS, row, (mention, mark) -> {
-                boolean isOfKey = mention.length == row.length + PrivateRows.PLACE_BYTES;
-                if (isOfKey && PrivateRows.placeOfMention(mention).compareTo(purge.getValue()) <= 0) {
+                if (PrivateRows.isMention(mention, row)
+                        && PrivateRows.placeOfMention(mention).compareTo(purge.getValue()) <= 0) {
                     changes.batch.delete(changes.open.of(Table.PRIVATE_KEYS), mention);
                     sets.add(new SetId(PrivateRows.placeOfMention(mention), key.collection()));
                 }

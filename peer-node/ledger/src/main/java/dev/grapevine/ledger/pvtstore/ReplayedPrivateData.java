@@ -16,7 +16,6 @@ import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,9 +92,7 @@ public final class ReplayedPrivateData implements AutoCloseable {
         byte[] row = tables.chain
                 .get(Table.PRIVATE_KEYS, StateKeys.entry(collection, keyHash))
                 .orElse(null);
-        return hash != null
-                        && row != null
-                        && Sha256.of(PrivateRows.valueOf(row)).equals(hash.value())
+        return row != null && PrivateRows.matches(row, hash)
                 ? new Change(collection, keyHash, PrivateRows.keyOf(row), PrivateRows.valueOf(row), true)
                 : new Change(collection, keyHash, ByteString.EMPTY, ByteString.EMPTY, hash != null);
     }

@@ -11,6 +11,7 @@ import dev.grapevine.ledger.commit.OfflineValidation;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateSalvage;
+import dev.grapevine.ledger.pvtstore.ValueAudit;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.Footprint;
@@ -20,6 +21,7 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.SalvagedRows;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.proto.ChannelId;
@@ -66,9 +68,13 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
         List<String> damage;
         try (BlockStore store = BlockStore.open(channel, database)) {
             Chain chain = new Chain(store);
-            damage = new LedgerAudit(channel, chain, new RocksStateStore(store)).run(new Pace(0, progress));
+            RocksStateStore state = new RocksStateStore(store);
+            damage = new LedgerAudit(channel, chain, state).run(new Pace(0, progress));
             if (damage.isEmpty()) {
-                return RepairOutcome.intact(chain.first(), chain.height());
+                return RepairOutcome.intact(
+                        chain.first(),
+                        chain.height(),
+                        ValueAudit.ofClosed(state).run(bytes -> progress.report("auditing the private state")));
             }
         } catch (LedgerException e) {
             damage = List.of(e.damage().orElseThrow(() -> e));
@@ -143,13 +149,20 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
 
     /** An offline command may run with a wrong {@code core.yaml}, and would then keep the private data of nobody. */
     private void requireMember(ChainRepair blocks) throws IOException {
-        MspId own = Objects.requireNonNull(settings.privateData()).organisation();
         if (blocks.configuration()
-                .flatMap(config -> config.application().organisation(own))
+                .flatMap(config -> config.application().organisation(organisation()))
                 .isEmpty()) {
-            throw new IOException("peer.localMspId is " + own + ", which is no organisation of channel " + channel
-                    + "; run the command with the peer's own settings");
+            throw wrongOrganisation("is no organisation of channel " + channel);
         }
+    }
+
+    private MspId organisation() {
+        return Objects.requireNonNull(settings.privateData()).organisation();
+    }
+
+    private IOException wrongOrganisation(String why) {
+        return new IOException("peer.localMspId is " + organisation() + ", which " + why
+                + "; run the command with the peer's own settings");
     }
 
     /** Computes the state and restores the private data. */
@@ -161,7 +174,15 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
             privateData.keepLaterPurges();
             CurrentState state = validation.run(progress);
             Optional.ofNullable(state.obstacle()).ifPresent(obstacle -> progress.announce(channel + ": " + obstacle));
-            PrivateSalvage.Result sets = privateData.restore(state, progress);
+            long fullHeight = Math.max(
+                    formerHeight, ChannelFolders.preResetHeight(database).read());
+            boolean hasAllBlocks = state.store().savepoint().height() >= fullHeight;
+            Optional<Space> foreign =
+                    privateData.foreignCollection(state, salvage.formerContent().newestSets(), hasAllBlocks);
+            if (foreign.isPresent()) {
+                throw wrongOrganisation("is not entitled to the ledger's private data of " + foreign.get());
+            }
+            PrivateSalvage.Result sets = privateData.restore(state, fullHeight, progress);
             store.writeFiles(RocksTables::flush);
             return new RepairOutcome(
                     true,
@@ -170,7 +191,8 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
                     formerHeight,
                     fetched,
                     sets,
-                    deviation(state, salvage));
+                    deviation(state, salvage),
+                    salvage.formerContent().droppedBy(store));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.repair;
 
 import dev.grapevine.ledger.pvtstore.PrivateSalvage;
+import dev.grapevine.proto.admin.PrivateStateAudit;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param formerHeight the height before the damage; the blocks from {@code height} up to it have yet to arrive
  * @param fetchedBlocks the number of blocks that came from other nodes
  * @param deviation says how the validation differs from the damaged ledger's: it stops earlier, or ends with another commit hash
+ * @param dropped says which blocks and key history the damaged ledger had, and this one lacks
  */
 public record RepairOutcome(
         boolean rebuilt,
@@ -20,12 +22,13 @@ public record RepairOutcome(
         long formerHeight,
         long fetchedBlocks,
         PrivateSalvage.Result privateData,
-        Optional<String> deviation) {
+        Optional<String> deviation,
+        Optional<String> dropped) {
 
     /** Describes a ledger in which nothing had to be replaced. */
-    public static RepairOutcome intact(long first, long height) {
-        return new RepairOutcome(
-                false, first, height, height, 0, new PrivateSalvage.Result(0, 0, List.of()), Optional.empty());
+    public static RepairOutcome intact(long first, long height, PrivateStateAudit audit) {
+        var privateData = new PrivateSalvage.Result(0, 0, List.of(), audit);
+        return new RepairOutcome(false, first, height, height, 0, privateData, Optional.empty(), Optional.empty());
     }
 
     /** Whether there is a {@link #deviation}. */

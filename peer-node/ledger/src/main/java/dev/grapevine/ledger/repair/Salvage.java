@@ -48,6 +48,7 @@ final class Salvage implements RowSink {
 
     private final SalvagedRows rows;
     private final List<Path> files;
+    private final FormerContent former = new FormerContent();
     private long copies;
     private long height;
 
@@ -96,6 +97,9 @@ final class Salvage implements RowSink {
 
     @Override
     public void add(Table table, byte[] key, byte[] value, boolean searched) {
+        if (!searched) {
+            former.add(table, key, value);
+        }
         if (table == Table.BLOCKS && key.length == Long.BYTES) {
             addBlock(Keys.number(key), searched, IN_THE_ROW, value);
         } else if (PRIVATE.contains(table)) {
@@ -127,6 +131,10 @@ final class Salvage implements RowSink {
 
     SalvagedRows rows() {
         return rows;
+    }
+
+    FormerContent formerContent() {
+        return former;
     }
 
     /** One more than the number of the highest block that was found. */

@@ -124,7 +124,7 @@ final class ChainReview {
                 : Optional.ofNullable(TransactionParser.parse(entry).configuration());
     }
 
-    private static ByteString codes(Block block) {
+    static ByteString codes(Block block) {
         int index = BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE;
         return block.getMetadata().getMetadataCount() > index
                 ? block.getMetadata().getMetadata(index)

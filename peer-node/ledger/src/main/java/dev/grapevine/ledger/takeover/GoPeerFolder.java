@@ -1,8 +1,10 @@
 package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.PlainValue;
 import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
@@ -32,6 +34,9 @@ record GoPeerFolder(Path root) {
 
     /** The status that {@code peer node pause} sets. */
     private static final byte INACTIVE = 1;
+
+    /** The field of a row of the state database that has the value. */
+    private static final int STATE_VALUE = 2;
 
     /** What the Go peer would do with a channel at its next start. */
     enum Status {
@@ -145,6 +150,21 @@ record GoPeerFolder(Path root) {
             CollectionPvtReadWriteSet set = CollectionPvtReadWriteSet.parseFrom(value);
             Space collection = new Space(untilZero(key.substring(end)), set.getCollectionNameBytes());
             reader.accept(new SetId(Height.parse(key.substring(0, end)), collection), set.getRwset());
+        });
+    }
+
+    /** Reads the private values in the state database, unless that is a CouchDB. The keys are {@code CHAINCODE$$pCOLLECTION}, a zero and the key. */
+    void readPrivateState(ChannelId channel, Consumer<PlainValue> reader) throws IOException {
+        readRows("ledgersData/stateLeveldb", channel + "\0d", (key, row) -> {
+            ByteString space = untilZero(key);
+            String[] names = space.toStringUtf8().split("\\$\\$p", 2);
+            if (names.length == 2) {
+                Space collection = new Space(ByteString.copyFromUtf8(names[0]), ByteString.copyFromUtf8(names[1]));
+                List<ByteString> values =
+                        UnknownFieldSet.parseFrom(row).getField(STATE_VALUE).getLengthDelimitedList();
+                values.forEach(
+                        value -> reader.accept(new PlainValue(collection, key.substring(space.size() + 1), value)));
+            }
         });
     }
 

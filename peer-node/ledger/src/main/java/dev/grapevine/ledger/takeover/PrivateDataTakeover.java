@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
@@ -10,11 +11,14 @@ import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.pvtstore.PlainValue;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.PrivateStateAudit;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,10 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,13 +44,13 @@ import org.slf4j.event.Level;
 /**
  * Imports the private data that a Go peer has left, once the blocks that were taken over are validated and the ledger has listed all sets that
  * it lacks. The ledger checks each set as it checks those of other peers, so overwritten, expired and purged entries of the Go peer's databases
- * do no harm.
+ * do no harm. The import ends with an audit, and looks for each value that is then lacking in the Go peer's state database.
  */
 public final class PrivateDataTakeover {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateDataTakeover.class);
     private static final Duration LOOK = Duration.ofMillis(200);
-    /** A write of the ledger may fail, for example on a full disk, and succeed later. */
-    private static final Duration AFTER_WRITE_FAILURE = Duration.ofSeconds(10);
+    /** A full disk or an unreadable file may be mended later. Each attempt reads all files again. */
+    private static final Backoff RETRY = Backoff.doubling(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
     private static final String UNFINISHED = "queries of collections fail until it has the Go peer's values";
     private static final int BATCH_BYTES = 4 << 20;
@@ -63,6 +67,7 @@ public final class PrivateDataTakeover {
     private final CompletableFuture<Summary> result = new CompletableFuture<>();
     private final Map<SetId, List<ByteString>> committedBatch = new HashMap<>();
     private final List<PrivateWriteSet> uncommittedBatch = new ArrayList<>();
+    private final List<PlainValue> valueBatch = new ArrayList<>();
     /** The height that covers all blocks of which the Go peer is known to have had private data. */
     private long neededHeight;
 
@@ -72,7 +77,10 @@ public final class PrivateDataTakeover {
     private long batchBytes;
     private long committed;
     private long uncommitted;
+    private long recovered;
     private boolean tooEarly;
+    private int failures;
+    private volatile String unfinished = UNFINISHED;
 
     /**
      * Numbers of private write sets at the end of a takeover.
@@ -80,8 +88,9 @@ public final class PrivateDataTakeover {
      * @param committed imported for committed transactions
      * @param uncommitted imported into the transient store
      * @param missing still missing here, since the Go peer has no matching bytes either
+     * @param lostValues the keys whose values are neither here nor in a missing write set
      */
-    public record Summary(long committed, long uncommitted, long missing) {}
+    public record Summary(long committed, long uncommitted, long missing, long lostValues) {}
 
     private PrivateDataTakeover(GoPeerFolder goPeer, RocksLedger ledger, Scheduler loop, Executor disk) {
         this.goPeer = goPeer;
@@ -99,12 +108,12 @@ public final class PrivateDataTakeover {
      * Begins in the background, if a Go peer has had the channel in this directory, and logs how the import ends.
      *
      * @param disk runs tasks that wait for the disk and for the ledger
-     * @return fails if the import cannot be finished or the ledger is closed
+     * @return fails if the ledger is closed first
      */
     public static CompletableFuture<Summary> start(Path folder, RocksLedger ledger, Scheduler loop, Executor disk) {
         GoPeerFolder goPeer = new GoPeerFolder(folder);
         if (!goPeer.has(ledger.channel()) || ledger.privateData().isEmpty()) {
-            return CompletableFuture.completedFuture(new Summary(0, 0, 0));
+            return CompletableFuture.completedFuture(new Summary(0, 0, 0, 0));
         }
         PrivateDataTakeover takeover = new PrivateDataTakeover(goPeer, ledger, loop, disk);
         ledger.conditions().derive(Condition.IMPORTING, takeover::progress);
@@ -115,7 +124,7 @@ public final class PrivateDataTakeover {
     /** A channel whose validation has stopped may never get to the import, which must not restrict its backups meanwhile. */
     private Optional<String> progress() {
         return isNewTakeover && !result.isDone() && !ledger.conditions().has(Condition.VALIDATION_STOPPED)
-                ? Optional.of(UNFINISHED)
+                ? Optional.of(unfinished)
                 : Optional.empty();
     }
 
@@ -152,28 +161,39 @@ public final class PrivateDataTakeover {
         try {
             ledger.requireOpen();
             // A rebuild resumes a validation that has stopped.
-            if (ledger.obstacle().isEmpty() && isReady() && importCommitted()) {
+            Optional<PrivateStateAudit> audit =
+                    ledger.obstacle().isEmpty() && isReady() && importCommitted() ? recoverValues() : Optional.empty();
+            if (audit.isPresent()) {
                 importUncommittedOnce();
-                finish();
+                finish(audit.get());
             } else {
                 attemptAfter(LOOK);
             }
         } catch (IOException | RuntimeException e) {
-            if (!ledger.isClosed()
-                    && (e instanceof CompletionException || ledger.conditions().has(Condition.UNWRITABLE))) {
-                LOG.warn(
-                        "Private data takeover is retried: channel={} reason={}",
-                        ledger.channel(),
-                        Printable.reason(e));
-                attemptAfter(AFTER_WRITE_FAILURE);
+            if (ledger.isClosed()) {
+                result.completeExceptionally(e);
             } else {
-                giveUp(e);
+                retry(Printable.reason(e));
             }
         }
     }
 
+    /** The condition stays, since queries and listeners would otherwise miss private data without notice. */
+    private void retry(String reason) {
+        unfinished = "the last attempt has failed: " + reason;
+        LOG.error(
+                "Private data takeover failed: channel={} importedCommitted={} importedUncommitted={} reason={}. Keep the Go"
+                        + " peer's files and fix that cause; the import is repeated, also at the next start",
+                ledger.channel(),
+                committed,
+                uncommitted,
+                reason);
+        attemptAfter(RETRY.after(++failures));
+    }
+
     private boolean isReady() {
-        return ledger.validatedHeight() >= neededHeight && !ledger.conditions().has(Condition.SCANNING);
+        return ledger.validatedHeight() >= neededHeight
+                && Stream.of(Condition.VALIDATING, Condition.SCANNING).noneMatch(ledger.conditions()::has);
     }
 
     /** Returns false if some sets cannot be taken yet: their blocks are not here, or a new block has started another scan. */
@@ -201,6 +221,36 @@ public final class PrivateDataTakeover {
         return !tooEarly && isReady();
     }
 
+    /**
+     * Returns the final audit; empty if a rebuild or a scan has begun meanwhile. A change of its metadata renews a key, whose value then outlives
+     * its write set. The Go peer deletes expired write sets only now and then, so they are searched too.
+     */
+    private Optional<PrivateStateAudit> recoverValues() throws IOException {
+        PrivateStateAudit audit = audit();
+        if (audit.getMissing() + audit.getLost() > 0) {
+            goPeer.readPrivateState(ledger.channel(), this::add);
+            writeBatch();
+            audit = audit();
+        }
+        if (audit.getMissing() + audit.getLost() > 0 && isNewTakeover) {
+            goPeer.readCommittedSets(
+                    ledger.channel(),
+                    (id, set) -> PlainValue.in(id.collection(), set).forEach(this::add));
+            writeBatch();
+            audit = audit();
+        }
+        return Optional.of(audit).filter(last -> last.getObstacle().isEmpty());
+    }
+
+    private PrivateStateAudit audit() {
+        return privateData.audit(bytes -> ledger.requireOpen());
+    }
+
+    private void add(PlainValue value) {
+        valueBatch.add(value);
+        added(value.key().concat(value.value()));
+    }
+
     /** Whether the operator has ended a rollback before the Go peer's blocks had returned. They may then never come. */
     private boolean hasGivenUpRemovedBlocks() throws IOException {
         Path directory =
@@ -213,7 +263,6 @@ public final class PrivateDataTakeover {
      * comes last, since its mark also tells the next start that the takeover has finished.
      */
     private void importUncommittedOnce() throws IOException {
-
         if (isNewTakeover) {
             goPeer.readUncommittedSets(ledger.channel(), set -> {
                 uncommittedBatch.add(set);
@@ -226,7 +275,8 @@ public final class PrivateDataTakeover {
 
     private void added(ByteString set) {
         batchBytes += set.size();
-        if (batchBytes >= BATCH_BYTES || committedBatch.size() + uncommittedBatch.size() >= BATCH_SETS) {
+        if (batchBytes >= BATCH_BYTES
+                || committedBatch.size() + uncommittedBatch.size() + valueBatch.size() >= BATCH_SETS) {
             writeBatch();
         }
     }
@@ -234,6 +284,8 @@ public final class PrivateDataTakeover {
     private void writeBatch() {
         Map<SetId, List<ByteString>> offered = Map.copyOf(committedBatch);
         List<PrivateWriteSet> pushed = List.copyOf(uncommittedBatch);
+        List<PlainValue> values = List.copyOf(valueBatch);
+        valueBatch.clear();
         committedBatch.clear();
         uncommittedBatch.clear();
         batchBytes = 0;
@@ -241,6 +293,9 @@ public final class PrivateDataTakeover {
             Map<SetId, Receipt> receipts = await(done -> privateData.offer(offered, ByteString.EMPTY, done));
             committed += Collections.frequency(receipts.values(), Receipt.TAKEN);
             tooEarly |= receipts.containsValue(Receipt.TOO_EARLY);
+        }
+        if (!values.isEmpty()) {
+            recovered += PrivateDataTakeover.<Long>await(done -> privateData.recover(values, done));
         }
         if (!pushed.isEmpty()) {
             List<Verdict<Kept>> verdicts = await(done -> privateData.keepImported(pushed, done));
@@ -256,7 +311,7 @@ public final class PrivateDataTakeover {
                 .sum();
     }
 
-    private void finish() throws IOException {
+    private void finish(PrivateStateAudit audit) throws IOException {
         long goHeight = goPeer.height(ledger.channel());
         if (privateData.hasSetsFrom(goHeight)) {
             LOG.info(
@@ -265,28 +320,22 @@ public final class PrivateDataTakeover {
                     ledger.channel(),
                     goHeight);
         }
-        Summary summary = new Summary(committed, uncommitted, missing());
-        LOG.atLevel(summary.missing() == 0 ? Level.INFO : Level.WARN)
+        Summary summary = new Summary(committed, uncommitted, missing(), audit.getLost());
+        AuditText findings = new AuditText(audit);
+        LOG.atLevel(summary.missing() == 0 && findings.isComplete() ? Level.INFO : Level.WARN)
                 .log(
-                        "Private data takeover finished: channel={} importedCommitted={} importedUncommitted={} missing={}",
+                        "Private data takeover finished: channel={} importedCommitted={} importedUncommitted={} missing={}"
+                                + " recoveredValues={} lostValues={}",
                         ledger.channel(),
                         summary.committed(),
                         summary.uncommitted(),
-                        summary.missing());
+                        summary.missing(),
+                        recovered,
+                        summary.lostValues());
+        findings.logFaults(LOG, ledger.channel());
+        // The listeners must find the condition ended.
         result.complete(summary);
-    }
-
-    private void giveUp(Exception cause) {
-        if (!ledger.isClosed()) {
-            LOG.error(
-                    "Private data takeover failed: channel={} importedCommitted={} importedUncommitted={} reason={}. Keep the Go"
-                            + " peer's files; the next start tries again, and other peers are asked meanwhile",
-                    ledger.channel(),
-                    committed,
-                    uncommitted,
-                    Printable.reason(cause));
-        }
-        result.completeExceptionally(cause);
+        privateData.announceImport();
     }
 
     private static <T> T await(Consumer<BiConsumer<@Nullable T, @Nullable Throwable>> call) {

@@ -183,6 +183,8 @@ class LedgerRepairTest {
 
         assertThat(outcome.height()).isEqualTo(height);
         assertThat(outcome.changesResults()).isFalse();
+        assertThat(outcome.dropped()).isEmpty();
+        assertThat(outcome.privateData().audit().getLost()).isZero();
         assertThat(outcome.rebuilt())
                 .isEqualTo(!Set.of("CURRENT", "OPTIONS", "height").contains(kind));
         if (!Set.of("blob", "log").contains(kind)) {
@@ -343,14 +345,25 @@ class LedgerRepairTest {
         RepairOutcome outcome = repair(Beginning.snapshot(NAME, ledger.snapshot()));
 
         assertThat(outcome.first()).isEqualTo(height - 2);
+        assertThat(outcome.dropped()).contains("the key history before block " + (height - 2) + " is gone");
         assertThat(ledger.open(LedgerRepairTest::answers)).containsAllEntriesOf(rightAnswers("state|secret|push"));
+    }
+
+    @Test
+    void namesTheBlocksThatARepairFromASnapshotDrops() throws IOException {
+        Files.delete(file("state", 0));
+
+        assertThat(repair(Beginning.snapshot(NAME, ledger.snapshot())).dropped())
+                .contains("blocks 0 to %d and the key history before block %d are gone"
+                        .formatted(height - 3, height - 2));
     }
 
     @Test
     void keepsThePrivateDataThatIsNewerThanTheBackup() throws IOException {
         pruneAndDamage();
 
-        repair(Beginning.backup(NAME, ledger.backups(), 0));
+        assertThat(repair(Beginning.backup(NAME, ledger.backups(), 0)).dropped())
+                .isEmpty();
 
         assertThat(ledger.open(LedgerRepairTest::answers)).isEqualTo(rightAnswers);
     }

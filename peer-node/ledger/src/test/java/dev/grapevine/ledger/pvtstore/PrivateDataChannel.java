@@ -56,6 +56,7 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.hyperledger.fabric.protos.gossip.PvtDataElement;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWrite;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
@@ -278,6 +279,18 @@ final class PrivateDataChannel implements AutoCloseable {
     /** Commits a transaction that purges a key, without any push. */
     Height purge(String collection, String key) {
         return commit(propose(purging(collection, set(key, ""), key)));
+    }
+
+    /** Commits a transaction that changes only a key's metadata, which gives the key a new version and a new life. */
+    Height renew(String collection, String key) {
+        KVRWSet set = KVRWSet.newBuilder()
+                .addMetadataWrites(KVMetadataWrite.newBuilder().setKey(key))
+                .build();
+        ChaincodeChanges changes = basic().writePrivate(collection, set);
+        changes.hashes(collection).addMetadataWritesBuilder().setKeyHash(Sha256.of(ByteString.copyFromUtf8(key)));
+        Proposed transaction = propose(changes);
+        push(transaction.id(), collection, set.toByteString());
+        return commit(transaction);
     }
 
     static <T> T await(Consumer<BiConsumer<T, Throwable>> call) {

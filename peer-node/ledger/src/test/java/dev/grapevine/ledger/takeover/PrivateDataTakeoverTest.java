@@ -15,6 +15,7 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
+import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
@@ -29,7 +30,10 @@ import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover.Summary;
+import dev.grapevine.ledger.takeover.RenewedKeys.Key;
+import dev.grapevine.ledger.takeover.RenewedKeys.Renewed;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
@@ -52,6 +56,7 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWrite;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
@@ -87,6 +92,7 @@ class PrivateDataTakeoverTest {
     private RocksLedger ledger;
     private ChannelPrivateData data;
     private int definitions;
+    private int blocksToLive;
 
     @BeforeEach
     void open() throws IOException {
@@ -132,11 +138,73 @@ class PrivateDataTakeoverTest {
                 .containsExactly(Condition.IMPORTING, Condition.SCANNING);
         scanMayGoOn.complete(null);
 
-        assertThat(summary.join()).isEqualTo(new Summary(2, 0, 1));
+        assertThat(summary.join()).isEqualTo(new Summary(2, 0, 1, 0));
         assertThat(ledger.conditions().active()).isEmpty();
         assertThat(Stream.of("early", "lost", "late")
                         .filter(key -> data.value(PRICES, copyFromUtf8(key)).isPresent()))
                 .containsExactly("early", "late");
+    }
+
+    @Test
+    void importsAValueThatHasOutlivedItsWriteSetFromTheStateDatabase() throws IOException {
+        outlive("renewed");
+        ByteString value = write("renewed", 10).getWrites(0).getValue();
+        LevelDbLog.write(
+                folder.resolve("ledgersData/stateLeveldb"),
+                Map.of(
+                        copyFromUtf8("handmade\0dbasic$$pprices\0renewed"), Fields.serialise(2, value),
+                        copyFromUtf8("handmade\0dbasic$$pprices\0deleted"), Fields.serialise(2, value)));
+
+        assertThat(takeOver().join().lostValues()).isZero();
+
+        assertThat(data.value(PRICES, copyFromUtf8("renewed")).map(StateEntry::value))
+                .contains(value);
+        assertThat(data.audit(bytes -> {}).getErased()).isZero();
+    }
+
+    @Test
+    void findsSuchAValueInAnExpiredWriteSetThatTheGoPeerHasNotDeletedYet() throws IOException {
+        store(outlive("renewed"), write("renewed", 10));
+
+        assertThat(takeOver().join().lostValues()).isZero();
+
+        assertThat(data.value(PRICES, copyFromUtf8("renewed"))).isPresent();
+    }
+
+    @Test
+    void reportsSuchAValueAsLostIfOnlyACouchDbHasItAndThatIsKnownBeforehand() throws IOException {
+        Height written = outlive("renewed");
+        GoBlockFile blocks = new GoBlockFile(folder, "handmade", channel.genesis());
+        for (ByteString block : ledger.chain().blocks(1, ledger.height() - 1, Long.MAX_VALUE)) {
+            blocks.write(Block.parseFrom(block));
+        }
+        var renewed = new Renewed(new Key(PRICES, Sha256.of(copyFromUtf8("renewed"))), written.block() + 3);
+
+        assertThat(renewedKeys(ledger.height(), ORG1)).containsExactly(renewed);
+        assertThat(renewedKeys(ledger.height(), "Org3MSP")).isEmpty();
+        assertThat(renewedKeys(written.block() + 2, ORG1)).isEmpty();
+        assertThat(takeOver().join().lostValues()).isOne();
+    }
+
+    private List<Renewed> renewedKeys(long height, String organisation) throws IOException {
+        return RenewedKeys.find(
+                new GoPeerSurvey(folder, folder), HandmadeChannel.NAME, height, new MspId(organisation));
+    }
+
+    /** Returns the place of the key's write set, which has expired. */
+    private Height outlive(String key) {
+        blocksToLive = 2;
+        define(ORG1, ORG2);
+        Height written = commit(key, false);
+        KVRWSet renewal = KVRWSet.newBuilder()
+                .addMetadataWrites(KVMetadataWrite.newBuilder().setKey(key))
+                .build();
+        ChaincodeChanges changes = ChaincodeChanges.of("basic").writePrivate("prices", renewal);
+        changes.hashes("prices").addMetadataWritesBuilder().setKeyHash(Sha256.of(copyFromUtf8(key)));
+        commit("other", true);
+        store(append(channel.endorsed("basic", changes)), renewal);
+        commit("other", true);
+        return written;
     }
 
     /** The copy of the blocks has stopped at a damaged one, and the rest comes from the network. */
@@ -149,7 +217,7 @@ class PrivateDataTakeoverTest {
         firstLook.join();
         commit("later", false);
 
-        assertThat(summary.join()).isEqualTo(new Summary(1, 0, 0));
+        assertThat(summary.join()).isEqualTo(new Summary(1, 0, 0, 0));
     }
 
     @Test
@@ -177,7 +245,7 @@ class PrivateDataTakeoverTest {
         looked.join();
         commit("later", false);
 
-        assertThat(summary.join()).isEqualTo(new Summary(1, 0, 0));
+        assertThat(summary.join()).isEqualTo(new Summary(1, 0, 0, 0));
     }
 
     @Test
@@ -224,23 +292,23 @@ class PrivateDataTakeoverTest {
         List<String> transactions = List.of("t1", "t2", "t3", "t4", "t5");
         transactions.forEach(transaction -> endorse(transaction, write(transaction, 13 << 20)));
 
-        assertThat(takeOver().join()).isEqualTo(new Summary(0, 5, 0));
+        assertThat(takeOver().join()).isEqualTo(new Summary(0, 5, 0, 0));
 
         assertThat(transactions).allMatch(this::isInTheTransientStore);
         assertThat(PrivateDataTakeover.start(folder, ledger, loop, threads).join())
-                .isEqualTo(new Summary(0, 0, 0));
+                .isEqualTo(new Summary(0, 0, 0, 0));
     }
 
     @Test
     void importsTheTransientStoreAgainAfterTheGoPeerHasRunAgain() throws IOException {
         define(ORG1, ORG2);
         endorse("first", write("key", 10));
-        assertThat(takeOver().join()).isEqualTo(new Summary(0, 1, 0));
+        assertThat(takeOver().join()).isEqualTo(new Summary(0, 1, 0, 0));
 
         endorse("second", write("key", 10));
         commit("between", true);
 
-        assertThat(takeOver().join()).isEqualTo(new Summary(1, 1, 0));
+        assertThat(takeOver().join()).isEqualTo(new Summary(1, 1, 0, 0));
         assertThat(isInTheTransientStore("second")).isTrue();
     }
 
@@ -250,7 +318,7 @@ class PrivateDataTakeoverTest {
         define(ORG2);
         endorse("foreign", write("key", 10));
 
-        assertThat(takeOver().join()).isEqualTo(new Summary(0, 1, 0));
+        assertThat(takeOver().join()).isEqualTo(new Summary(0, 1, 0, 0));
 
         assertThat(isInTheTransientStore("foreign")).isTrue();
     }
@@ -295,7 +363,9 @@ class PrivateDataTakeoverTest {
                         chaincode,
                         sequence,
                         HandmadeChannel.MAJORITY.toByteString(),
-                        Policies.collections(Policies.collection("prices").setMemberOrgsPolicy(policy)))));
+                        Policies.collections(Policies.collection("prices")
+                                .setMemberOrgsPolicy(policy)
+                                .setBlockToLive(blocksToLive)))));
     }
 
     private static KVRWSet write(String key, int bytes) {

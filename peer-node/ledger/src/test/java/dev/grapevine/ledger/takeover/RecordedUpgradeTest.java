@@ -49,7 +49,7 @@ class RecordedUpgradeTest {
 
             assertThat(PrivateDataTakeover.start(directory, ledger, peer.loop, ForkJoinPool.commonPool())
                             .join())
-                    .isEqualTo(new PrivateDataTakeover.Summary(3, 0, 0));
+                    .isEqualTo(new PrivateDataTakeover.Summary(3, 0, 0, 0));
             Space shared = new Space(copyFromUtf8("old"), copyFromUtf8("shared"));
             assertThat(List.of("early", "late", "upgraded"))
                     .allMatch(key -> ledger.privateData()

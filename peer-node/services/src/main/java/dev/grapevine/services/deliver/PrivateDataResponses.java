@@ -71,7 +71,7 @@ public record PrivateDataResponses(Clock clock, Duration patience, boolean impli
     public Optional<DeliverService.Hold> hold(long number, DeliverChain chain, SignedData client, Runnable wake) {
         return chain.privateData().flatMap(data -> {
             if (data.isPending(number)) {
-                return Optional.of(new UntilValidated(data, number));
+                return Optional.of(UntilSettled.of(data, number, wake));
             }
             Supplier<Optional<Instant>> missingSince =
                     () -> data.missingSince(number, members -> chain.satisfies(client, members), implicitForAll);
@@ -87,8 +87,18 @@ public record PrivateDataResponses(Clock clock, Duration patience, boolean impli
         });
     }
 
-    /** During a rebuild the stream waits for the state; the chain wakes it as blocks are validated. */
-    private record UntilValidated(ChannelPrivateData data, long number) implements DeliverService.Hold {
+    /** The chain wakes the stream as blocks are validated, and the private data wakes it at the end of an import. */
+    private record UntilSettled(ChannelPrivateData data, long number, Runnable unsubscribe)
+            implements DeliverService.Hold {
+        static UntilSettled of(ChannelPrivateData data, long number, Runnable wake) {
+            return new UntilSettled(data, number, data.listen(new PrivateDataListener() {
+                @Override
+                public void listChanged() {
+                    wake.run();
+                }
+            }));
+        }
+
         @Override
         public boolean isOver() {
             return !data.isPending(number);
@@ -96,7 +106,7 @@ public record PrivateDataResponses(Clock clock, Duration patience, boolean impli
 
         @Override
         public void close() {
-            // Nothing is subscribed to.
+            unsubscribe.run();
         }
     }
 

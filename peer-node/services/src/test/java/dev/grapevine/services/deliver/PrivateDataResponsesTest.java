@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.services.RecordedLedger;
+import dev.grapevine.services.ServedChannel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +34,28 @@ class PrivateDataResponsesTest {
             ledger.commit(4);
             assertThat(hold.isOver()).isTrue();
             assertThat(responses.hold(3, chain, CLIENT, () -> {})).isEmpty();
+        }
+    }
+
+    /** Until the import has ended, a block whose write sets the Go peer has cannot be told from a block whose write sets nobody has. */
+    @Test
+    void aBlockIsHeldBackUntilTheGoPeersPrivateDataIsImported(@TempDir Path folder) throws IOException {
+        try (RecordedLedger ledger = RecordedLedger.withPrivateData(folder)) {
+            ledger.commit(4);
+            ServedChannel channel = ledger.channels.find(RecordedLedger.NAME).orElseThrow();
+            channel.ledger().conditions().raise(Condition.IMPORTING, "by this test");
+            AtomicBoolean woken = new AtomicBoolean();
+
+            DeliverService.Hold hold = new PrivateDataResponses(Clock.systemUTC(), Duration.ZERO, false)
+                    .hold(3, channel.forReadersOf("event/Block"), CLIENT, () -> woken.set(true))
+                    .orElseThrow();
+            assertThat(hold.isOver()).isFalse();
+
+            channel.ledger().conditions().clear(Condition.IMPORTING);
+            woken.set(false);
+            channel.ledger().privateData().orElseThrow().announceImport();
+            assertThat(hold.isOver()).isTrue();
+            assertThat(woken).isTrue();
         }
     }
 }

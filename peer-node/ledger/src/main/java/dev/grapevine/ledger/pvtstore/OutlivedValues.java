@@ -1,0 +1,77 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.definition.Definition;
+import dev.grapevine.ledger.privatedata.HashedSet;
+import dev.grapevine.ledger.rocks.StateKeys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.store.Expiry;
+import dev.grapevine.ledger.store.ValidatedBlock;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/**
+ * Carries the values that no stored write set has through a rebuild or a rollback. Such a value has outlived its write set, because a change of
+ * metadata has renewed its key, or it was recovered while its write set is missing. The earlier blocks would overwrite or delete it for good.
+ *
+ * <p>The first repeated block that changes a key therefore copies the value into the key's last mention. Each block whose hash matches that copy
+ * brings the value back, and the block of the mention empties the row again.
+ */
+record OutlivedValues(PrivateBatch changes, MissingCounts counts, ValidatedBlock block) {
+    /** Call this for a block that has been committed before, after the block's other changes. */
+    void add() throws RocksDBException {
+        Set<Space> atRisk = block.privateSets().stream()
+                .filter(this::mayLackSets)
+                .map(set -> set.hashes().space())
+                .collect(Collectors.toSet());
+        if (atRisk.isEmpty() && block.expired().isEmpty()) {
+            return;
+        }
+        try (RocksIterator rows = changes.open.db().newIterator(changes.open.of(Table.PRIVATE_KEYS))) {
+            for (Space collection : atRisk) {
+                for (ByteString keyHash : block.updates().of(collection).keySet()) {
+                    keep(rows, collection, keyHash);
+                }
+            }
+            for (Expiry expired : block.expired()) {
+                keep(rows, expired.space(), expired.key());
+            }
+        }
+    }
+
+    private boolean mayLackSets(HashedSet set) {
+        Definition.Collection collection = set.collection();
+        return collection == null
+                || collection.blocksToLive() != 0
+                || counts.lacksAny(set.hashes().space());
+    }
+
+    private void keep(RocksIterator rows, Space collection, ByteString keyHash) throws RocksDBException {
+        byte[] ofValue = StateKeys.entry(collection, keyHash);
+        rows.seekForPrev(PrivateRows.mention(collection, keyHash, PrivateRows.LAST_PLACE));
+        rows.status();
+        if (!rows.isValid() || !PrivateRows.isMention(rows.key(), ofValue)) {
+            return;
+        }
+        long last = PrivateRows.placeOfMention(rows.key()).block();
+        byte[] copy = rows.value();
+        if (last < block.number() || Arrays.equals(copy, PrivateRows.PURGED)) {
+            return;
+        }
+        byte[] value = copy.length > 0 ? copy : TableRows.get(changes.open, Table.PRIVATE_KEYS, ofValue);
+        if (value == null) {
+            return;
+        }
+        if (copy.length == 0 && last > block.number()) {
+            changes.batch.put(changes.open.of(Table.PRIVATE_KEYS), rows.key(), value);
+        }
+        if (PrivateRows.matches(value, block.updates().get(collection, keyHash))) {
+            changes.putValue(collection, keyHash, PrivateRows.keyOf(value), PrivateRows.valueOf(value));
+        }
+    }
+}

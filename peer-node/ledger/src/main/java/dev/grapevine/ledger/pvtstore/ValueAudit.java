@@ -1,0 +1,244 @@
+package dev.grapevine.ledger.pvtstore;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.StateKeys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.ledger.statedb.StateSnapshot;
+import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.admin.PrivateStateAudit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/**
+ * Compares a ledger's private values with the hashes in its state, in both directions. Each hash that the peer is entitled to must have its value,
+ * or a write set that is listed as missing. Each value must have a hash. The audit reads in slices with a snapshot each, so commits go on.
+ */
+public final class ValueAudit {
+    private static final int SLICE_ROWS = 1000;
+    private static final int SLICE_BYTES = 4 << 20;
+    private static final byte[] NO_BYTES = new byte[0];
+
+    private final RocksStateStore state;
+    private final BlockStore chain;
+    private final Predicate<SetId> entitled;
+    private final @Nullable PrivateTables tables;
+    private final PrivateStateAudit.Builder result = PrivateStateAudit.newBuilder();
+    private final List<byte[]> withoutHash = new ArrayList<>();
+    private long fullHeight;
+    private long bytes;
+
+    private ValueAudit(RocksStateStore state, Predicate<SetId> entitled, @Nullable PrivateTables tables) {
+        this.state = state;
+        this.chain = state.chain();
+        this.entitled = entitled;
+        this.tables = tables;
+    }
+
+    /** Audits a ledger that follows its blocks, and erases the values without a hash. */
+    static ValueAudit of(PrivateTables tables, CurrentState now) {
+        CollectionLookup collections = new CollectionLookup(tables.chain, now);
+        return new ValueAudit(tables.state, set -> collections.since(set).anyMatch(tables::keeps), tables);
+    }
+
+    /** Audits a closed ledger without knowing its organisation, which is entitled to the write sets that the ledger stores or lists. */
+    public static ValueAudit ofClosed(RocksStateStore state) {
+        return new ValueAudit(state, set -> false, null);
+    }
+
+    /** Sets the height of a new ledger's predecessor, which its own files do not record yet. */
+    ValueAudit expecting(long height) {
+        fullHeight = height;
+        return this;
+    }
+
+    private record Slice(RocksTables open, ReadOptions options, RocksIterator rows, long height) {
+        byte @Nullable [] get(Table table, byte[] key) throws RocksDBException {
+            return open.db().get(open.of(table), options, key);
+        }
+    }
+
+    private interface RowCheck {
+        /** Checks the current row, and moves on. */
+        void check(Slice slice) throws RocksDBException;
+    }
+
+    /** Runs the audit once. {@code read} gets the bytes of each slice, and may wait or throw. */
+    public PrivateStateAudit run(LongConsumer read) {
+        return walk(Table.STATE, this::checkHash, read)
+                .or(() -> walk(Table.PRIVATE_KEYS, this::checkValue, read))
+                .map(obstacle -> PrivateStateAudit.newBuilder().setObstacle(obstacle))
+                .orElse(result)
+                .build();
+    }
+
+    /** Returns the obstacle that has ended the walk, if there was one. */
+    private Optional<String> walk(Table table, RowCheck check, LongConsumer read) {
+        for (Optional<byte[]> next = Optional.of(NO_BYTES); next.isPresent(); ) {
+            List<String> obstacle = new ArrayList<>(1);
+            byte[] start = next.get();
+            bytes = 0;
+            try (StateSnapshot snapshot = state.betweenCommits(() -> {
+                obstacle().ifPresent(obstacle::add);
+                return state.snapshot();
+            })) {
+                if (!obstacle.isEmpty()) {
+                    return Optional.of(obstacle.get(0));
+                }
+                next = slice(snapshot, table, start, check);
+            }
+            eraseValuesWithoutHash();
+            read.accept(bytes);
+        }
+        return Optional.empty();
+    }
+
+    /** Until the state has caught up, it lacks the hashes of later values. Call this between two commits. */
+    private Optional<String> obstacle() {
+        long needed = Math.max(fullHeight, Math.max(chain.height(), chain.preResetHeight()));
+        if (state.savepoint().height() < needed) {
+            return Optional.of("only " + state.savepoint().height() + " of " + needed + " blocks are validated");
+        }
+        return MissingScan.isDone(chain)
+                ? Optional.empty()
+                : Optional.of("the search for missing private data has not ended");
+    }
+
+    /** Returns the key at which the next slice begins. */
+    private Optional<byte[]> slice(StateSnapshot snapshot, Table table, byte[] start, RowCheck check) {
+        long height = snapshot.height();
+        return snapshot.read((open, options) -> {
+            try (RocksIterator rows = open.db().newIterator(open.of(table), options.setFillCache(false))) {
+                Slice slice = new Slice(open, options, rows, height);
+                rows.seek(start);
+                for (int seen = 0; seen < SLICE_ROWS && bytes < SLICE_BYTES && rows.isValid(); seen++) {
+                    bytes += rows.key().length;
+                    check.check(slice);
+                }
+                rows.status();
+                return rows.isValid() ? Optional.of(rows.key()) : Optional.empty();
+            }
+        });
+    }
+
+    private void checkHash(Slice slice) throws RocksDBException {
+        byte[] key = slice.rows().key();
+        Space collection = Space.ofQualifiedName(StateKeys.space(key));
+        if (collection.isPublic()) {
+            slice.rows().seek(StateKeys.end(StateKeys.space(key)));
+            return;
+        }
+        StateEntry hashed = StateKeys.entry(slice.rows().value());
+        byte[] value = slice.get(Table.PRIVATE_KEYS, key);
+        bytes += value == null ? 0 : value.length;
+        ByteString keyHash = StateKeys.key(key);
+        SetId set = new SetId(hashed.version(), collection);
+        if (PrivateRows.matches(value, hashed)) {
+            result.setPresent(result.getPresent() + 1);
+        } else if (slice.get(Table.PRIVATE_KEYS, PrivateRows.mention(collection, keyHash, set.place())) != null
+                || entitled.test(set)) {
+            addLacking(slice, set, keyHash, hashed);
+        }
+        slice.rows().next();
+    }
+
+    private void addLacking(Slice slice, SetId set, ByteString keyHash, StateEntry hashed) throws RocksDBException {
+        if (isListed(slice, set, keyHash, hashed)) {
+            result.setMissing(result.getMissing() + 1);
+            return;
+        }
+        result.setLost(result.getLost() + 1);
+        if (result.getLostValuesCount() < PrivateSalvage.MAX_LISTED) {
+            result.addLostValuesBuilder()
+                    .setChaincode(set.collection().namespace().toStringUtf8())
+                    .setCollection(set.collection().collection().toStringUtf8())
+                    .setKeyHash(keyHash)
+                    .setBlock(set.block())
+                    .setTransaction(set.place().transaction());
+        }
+    }
+
+    /** The value belongs to the write set of the key's version or, after a change of metadata, to an earlier one. */
+    private static boolean isListed(Slice slice, SetId set, ByteString keyHash, StateEntry hashed)
+            throws RocksDBException {
+        RocksTables open = slice.open();
+        if (open.db().keyExists(open.of(Table.PRIVATE_MISSING), slice.options(), PrivateRows.set(set))) {
+            return true;
+        }
+        byte[] ofValue = StateKeys.entry(set.collection(), keyHash);
+        try (RocksIterator mentions = open.db().newIterator(open.of(Table.PRIVATE_KEYS), slice.options())) {
+            for (mentions.seekForPrev(PrivateRows.mention(set.collection(), keyHash, set.place()));
+                    mentions.isValid() && PrivateRows.isMention(mentions.key(), ofValue);
+                    mentions.prev()) {
+                SetId earlier = new SetId(PrivateRows.placeOfMention(mentions.key()), set.collection());
+                byte[] note = slice.get(Table.PRIVATE_MISSING, PrivateRows.set(earlier));
+                if (note != null
+                        && hashed.value()
+                                .equals(MissingNote.parse(note)
+                                        .expected()
+                                        .writes()
+                                        .get(keyHash))) {
+                    return true;
+                }
+            }
+            mentions.status();
+            return false;
+        }
+    }
+
+    private void checkValue(Slice slice) throws RocksDBException {
+        byte[] key = slice.rows().key();
+        // An invalid transaction can name a shorter key hash, whose empty mention is as long as the key of a value.
+        boolean isValue =
+                StateKeys.key(key).size() == Sha256.LENGTH && slice.rows().value(new byte[1]) > Integer.BYTES;
+        if (isValue && slice.get(Table.STATE, key) == null && !awaitsItsBlock(slice, key)) {
+            withoutHash.add(key);
+        }
+        slice.rows().next();
+    }
+
+    /** The write sets of removed blocks stay after a rollback that the operator has ended early, and so do their values. */
+    private static boolean awaitsItsBlock(Slice slice, byte[] ofValue) throws RocksDBException {
+        RocksTables open = slice.open();
+        try (RocksIterator mentions = open.db().newIterator(open.of(Table.PRIVATE_KEYS), slice.options())) {
+            mentions.seek(PrivateRows.join(ofValue, PrivateRows.place(Height.ofBlock(slice.height()))));
+            mentions.status();
+            return mentions.isValid() && PrivateRows.isMention(mentions.key(), ofValue);
+        }
+    }
+
+    private void eraseValuesWithoutHash() {
+        if (tables == null) {
+            result.setWithoutHash(result.getWithoutHash() + withoutHash.size());
+        } else if (!withoutHash.isEmpty()) {
+            PrivateTables open = tables;
+            open.write(changes -> erase(changes, open));
+        }
+        withoutHash.clear();
+    }
+
+    /** A commit or a rebuild may have come between the slice and this write. */
+    private void erase(PrivateBatch changes, PrivateTables open) throws RocksDBException {
+        for (byte[] row : withoutHash) {
+            Space collection = Space.ofQualifiedName(StateKeys.space(row));
+            if (obstacle().isEmpty() && state.get(collection, StateKeys.key(row)) == null) {
+                changes.removeValue(collection, StateKeys.key(row));
+                result.setErased(result.getErased() + 1);
+            }
+        }
+        Erasure.order(changes, open.now());
+    }
+}
