@@ -5,7 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
@@ -48,26 +48,65 @@ public final class LogFile {
         void read(ByteString record) throws IOException;
     }
 
-    /** Reads the records before the first torn fragment. Unlike {@link #read}, it fails if the disk cannot return a page. */
-    public static void readRecords(Path file, RecordReader reader) throws IOException {
-        ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(file));
-        ByteString record = ByteString.EMPTY;
-        for (int start = 0; start < log.limit(); start += BLOCK) {
-            ByteBuffer block =
-                    log.slice(start, Math.min(BLOCK, log.limit() - start)).order(ByteOrder.LITTLE_ENDIAN);
-            for (int at = 0; at + HEADER <= block.limit(); ) {
-                int length = intactLength(block, at);
-                if (length < 0) {
-                    return;
+    /** Is notified of each damaged part of a file. The part is skipped unless the handler throws. */
+    public interface DamageHandler {
+        /** Ends the read at the first damage. */
+        DamageHandler FAIL = damage -> {
+            throw damage;
+        };
+
+        void handle(IOException damage) throws IOException;
+    }
+
+    /**
+     * Reads the records with one block and one record in memory. As in LevelDB, damage costs the rest of its block and the records that touch
+     * it. A torn end is not reported as damage, because a crash leaves one.
+     */
+    public static void readRecords(Path file, RecordReader reader, DamageHandler handler) throws IOException {
+        ByteBuffer block = ByteBuffer.allocate(BLOCK).order(ByteOrder.LITTLE_ENDIAN);
+        ByteString record = null;
+        long tornAt = -1;
+        try (FileChannel log = FileChannel.open(file)) {
+            for (long start = 0; start < log.size(); start += BLOCK) {
+                try {
+                    fill(block, log, start);
+                } catch (IOException e) {
+                    handler.handle(new IOException(file + " is unreadable at byte " + start, e));
+                    record = null;
+                    continue;
                 }
-                record = record.concat(ByteString.copyFrom(block.slice(at + HEADER, length)));
-                if (endsRecord(block.get(at + TYPE_AT))) {
-                    reader.read(record);
-                    record = ByteString.EMPTY;
+                for (int at = 0; at + HEADER <= block.limit(); ) {
+                    int length = intactLength(block, at);
+                    if (length < 0) {
+                        tornAt = tornAt < 0 ? start + at : tornAt;
+                        record = null;
+                        break;
+                    }
+                    if (tornAt >= 0) {
+                        handler.handle(new IOException(file + " is damaged at byte " + tornAt));
+                        tornAt = -1;
+                    }
+                    int type = block.get(at + TYPE_AT);
+                    ByteString before = type <= FIRST ? ByteString.EMPTY : record;
+                    record = before == null
+                            ? null
+                            : before.concat(ByteString.copyFrom(block.slice(at + HEADER, length)));
+                    if (record != null && endsRecord(type)) {
+                        reader.read(record);
+                        record = null;
+                    }
+                    at += HEADER + length;
                 }
-                at += HEADER + length;
             }
         }
+    }
+
+    private static void fill(ByteBuffer block, FileChannel log, long start) throws IOException {
+        block.clear();
+        while (block.hasRemaining() && log.read(block, start + block.position()) >= 0) {
+            // A read may return fewer bytes than the file has.
+        }
+        block.flip();
     }
 
     /** Returns the bytes that append a record to a log of the given size: its fragments, and any padding at the end of a block. */

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.takeover;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
 import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
@@ -137,8 +138,9 @@ record GoPeerFolder(Path root) {
     }
 
     /** The keys of these rows are the place of the transaction, the chaincode, a zero and the collection. */
-    void readCommittedSets(ChannelId channel, BiConsumer<SetId, ByteString> reader) throws IOException {
-        readRows("ledgersData/pvtdataStore", channel + "\0\2", (key, value) -> {
+    void readCommittedSets(ChannelId channel, BiConsumer<SetId, ByteString> reader, DamageHandler handler)
+            throws IOException {
+        readRows("ledgersData/pvtdataStore", channel + "\0\2", handler, (key, value) -> {
             // Each of the place's two numbers has its length before it.
             int middle = 1 + key.byteAt(0);
             int end = middle + 1 + key.byteAt(middle);
@@ -166,8 +168,9 @@ record GoPeerFolder(Path root) {
      * The key of such a row is the transaction's id, a zero, a random id, a zero and the endorser's height. A zero precedes the message in the
      * value. The message has the height only if the Go peer was the endorser.
      */
-    void readUncommittedSets(ChannelId channel, Consumer<PrivateWriteSet> reader) throws IOException {
-        readRows("transientstore", channel + "\0P\0", (key, value) -> {
+    void readUncommittedSets(ChannelId channel, Consumer<PrivateWriteSet> reader, DamageHandler handler)
+            throws IOException {
+        readRows("transientstore", channel + "\0P\0", handler, (key, value) -> {
             ByteString transaction = untilZero(key);
             ByteString rest = key.substring(transaction.size() + 1);
             long height = number(rest.substring(untilZero(rest).size() + 2), 0);
@@ -191,13 +194,14 @@ record GoPeerFolder(Path root) {
         void read(ByteString keyAfterPrefix, ByteString value) throws IOException;
     }
 
-    private void readRows(String database, String prefix, RowReader reader) throws IOException {
+    private void readRows(String database, String prefix, DamageHandler handler, RowReader reader) throws IOException {
         ByteString start = ByteString.copyFromUtf8(prefix);
-        LevelDbFiles.read(root.resolve(database), entry -> {
-            if (entry.key().startsWith(start) && entry.value().isPresent()) {
+        LevelDbFiles.Reader ofWrites = entry -> {
+            if (entry.value().isPresent()) {
                 reader.read(entry.key().substring(start.size()), entry.value().get());
             }
-        });
+        };
+        LevelDbFiles.read(root.resolve(database), start, ofWrites, handler);
     }
 
     private static ByteString untilZero(ByteString text) {

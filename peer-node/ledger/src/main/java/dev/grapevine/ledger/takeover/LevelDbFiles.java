@@ -3,29 +3,24 @@ package dev.grapevine.ledger.takeover;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import dev.grapevine.ledger.rocks.LogFile;
+import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.Stream;
 
 /**
  * Reads the entries in the tables and logs of a LevelDB that is not open. LevelDB's own libraries write to a database when they open it, and
- * RocksDB no longer reads these tables. Entries come in no order, and overwritten ones may be among them.
+ * RocksDB no longer reads these tables. Entries come in no order, and overwritten ones may be among them. No file is held in memory.
  */
 final class LevelDbFiles {
-    private static final int FOOTER = 48;
-    private static final long TABLE_MAGIC = 0xdb4775248b80fb57L;
-    private static final int BLOCK_TRAILER = 5;
-    private static final int SNAPPY = 1;
     static final int PUT = 1;
 
     /**
@@ -46,14 +41,34 @@ final class LevelDbFiles {
     /**
      * Gives every entry to the reader; none if there is no such folder.
      *
-     * @throws IOException if a table is damaged
+     * @throws IOException if a file is damaged
      */
     static void read(Path folder, Reader reader) throws IOException {
+        read(folder, ByteString.EMPTY, reader, DamageHandler.FAIL);
+    }
+
+    /**
+     * Passes the entries whose keys begin with a prefix to the reader. Only those blocks of a table are read that can hold such keys. If the
+     * handler lets the read skip damage, the newest entry of a key may be lost, so the caller must verify what it gets.
+     */
+    static void read(Path folder, ByteString prefix, Reader reader, DamageHandler handler) throws IOException {
+        Reader selecting = entry -> {
+            if (entry.key().startsWith(prefix)) {
+                reader.read(entry);
+            }
+        };
         for (Path file : withEntries(folder)) {
-            if (file.toString().endsWith(".ldb")) {
-                readTable(file, reader);
-            } else {
-                LogFile.readRecords(file, batch -> readBatch(batch.newCodedInput(), reader));
+            if (!file.toString().endsWith(".ldb")) {
+                LogFile.readRecords(file, batch -> readBatch(batch.newCodedInput(), selecting), handler);
+                continue;
+            }
+            try (LevelDbTable table = new LevelDbTable(file)) {
+                // An interrupted compaction leaves a table without a footer. The manifest does not list that table.
+                if (table.hasFooter()) {
+                    table.read(prefix, selecting, handler);
+                } else if (Manifest.of(folder).tables.contains(number(file))) {
+                    handler.handle(new IOException(file + " is truncated or damaged"));
+                }
             }
         }
     }
@@ -66,14 +81,15 @@ final class LevelDbFiles {
                 .toList();
     }
 
-    /** The newest value of each key that begins with a prefix and is not deleted. */
+    /** The newest value of each key that begins with a prefix and is not deleted. All these keys must fit in memory. */
     static Map<ByteString, ByteString> current(Path folder, ByteString prefix) throws IOException {
         Map<ByteString, Entry> newest = new HashMap<>();
-        read(folder, entry -> {
-            if (entry.key().startsWith(prefix)) {
-                newest.merge(entry.key(), entry, (one, other) -> one.sequence() > other.sequence() ? one : other);
-            }
-        });
+        read(
+                folder,
+                prefix,
+                entry -> newest.merge(
+                        entry.key(), entry, (one, other) -> one.sequence() > other.sequence() ? one : other),
+                DamageHandler.FAIL);
         Map<ByteString, ByteString> values = new HashMap<>();
         newest.forEach((key, entry) -> entry.value().ifPresent(value -> values.put(key, value)));
         return values;
@@ -81,38 +97,60 @@ final class LevelDbFiles {
 
     /** The highest sequence number in use. Only the manifest remembers those of entries that a compaction has dropped. */
     static long lastSequence(Path folder) throws IOException {
-        LongAccumulator last = new LongAccumulator(Math::max, 0);
+        LongAccumulator last = new LongAccumulator(Math::max, Manifest.of(folder).lastSequence);
         for (Path file : list(folder)) {
-            if (file.getFileName().toString().startsWith("MANIFEST-")) {
-                LogFile.readRecords(file, edit -> readSequences(file, edit.newCodedInput(), last));
-            } else if (file.toString().endsWith(".log")) {
-                LogFile.readRecords(file, record -> {
-                    CodedInputStream batch = record.newCodedInput();
-                    last.accumulate(batch.readFixed64() + batch.readFixed32());
-                });
+            if (file.toString().endsWith(".log")) {
+                LogFile.readRecords(
+                        file,
+                        record -> {
+                            CodedInputStream batch = record.newCodedInput();
+                            last.accumulate(batch.readFixed64() + batch.readFixed32());
+                        },
+                        DamageHandler.FAIL);
             }
         }
         return last.get();
     }
 
-    /** A record of the manifest consists of tagged fields, each a series of numbers (n), sequence numbers (s) and byte strings (b). */
-    private static void readSequences(Path file, CodedInputStream edit, LongAccumulator last) throws IOException {
-        while (!edit.isAtEnd()) {
-            String parts = switch (edit.readRawVarint32()) {
-                case 1 -> "b";
-                case 2, 3, 9 -> "n";
-                case 4 -> "s";
-                case 5 -> "nb";
-                case 6 -> "nn";
-                case 7 -> "nnnbb";
-                default -> throw new IOException(file + " has a field of an unknown kind");
-            };
-            for (int index = 0; index < parts.length(); index++) {
-                long number = edit.readRawVarint64();
-                if (parts.charAt(index) == 'b') {
-                    edit.skipRawBytes((int) number);
-                } else if (parts.charAt(index) == 's') {
-                    last.accumulate(number);
+    /** What the manifests say about the database. */
+    private static final class Manifest {
+        private final Set<Long> tables = new HashSet<>();
+        private long lastSequence;
+
+        static Manifest of(Path folder) throws IOException {
+            Manifest manifest = new Manifest();
+            for (Path file : list(folder)) {
+                if (file.getFileName().toString().startsWith("MANIFEST-")) {
+                    LogFile.readRecords(file, edit -> manifest.apply(file, edit.newCodedInput()), DamageHandler.FAIL);
+                }
+            }
+            return manifest;
+        }
+
+        /**
+         * A record consists of tagged fields. Each is a series of byte strings (b), sequence numbers (s), numbers of deleted (d) and added (a)
+         * tables, and other numbers (n).
+         */
+        private void apply(Path file, CodedInputStream edit) throws IOException {
+            while (!edit.isAtEnd()) {
+                String parts = switch (edit.readRawVarint32()) {
+                    case 1 -> "b";
+                    case 2, 3, 9 -> "n";
+                    case 4 -> "s";
+                    case 5 -> "nb";
+                    case 6 -> "nd";
+                    case 7 -> "nanbb";
+                    default -> throw new IOException(file + " has a field of an unknown kind");
+                };
+                for (int index = 0; index < parts.length(); index++) {
+                    long number = edit.readRawVarint64();
+                    switch (parts.charAt(index)) {
+                        case 'b' -> edit.skipRawBytes((int) number);
+                        case 's' -> lastSequence = Math.max(lastSequence, number);
+                        case 'd' -> tables.remove(number);
+                        case 'a' -> tables.add(number);
+                        default -> {}
+                    }
                 }
             }
         }
@@ -120,12 +158,12 @@ final class LevelDbFiles {
 
     /** The highest number in the name of a file. Logs, tables and manifests share one series. */
     static long lastFileNumber(Path folder) throws IOException {
-        return list(folder).stream()
-                .map(file -> file.getFileName().toString().replaceAll("\\D", ""))
-                .filter(digits -> digits.matches("\\d{1,18}"))
-                .mapToLong(Long::parseLong)
-                .max()
-                .orElse(0);
+        return list(folder).stream().mapToLong(LevelDbFiles::number).max().orElse(0);
+    }
+
+    private static long number(Path file) {
+        String digits = file.getFileName().toString().replaceAll("\\D", "");
+        return digits.matches("\\d{1,18}") ? Long.parseLong(digits) : 0;
     }
 
     private static List<Path> list(Path folder) throws IOException {
@@ -144,69 +182,5 @@ final class LevelDbFiles {
             reader.read(new Entry(
                     batch.readBytes(), sequence++, isPut ? Optional.of(batch.readBytes()) : Optional.empty()));
         }
-    }
-
-    /** The footer names the index block, whose values name the data blocks. */
-    private static void readTable(Path file, Reader reader) throws IOException {
-        byte[] table = Files.readAllBytes(file);
-        // A process that ends in a compaction leaves a table without a footer. Its entries are still in the older
-        // tables.
-        if (table.length < FOOTER
-                || ByteBuffer.wrap(table).order(ByteOrder.LITTLE_ENDIAN).getLong(table.length - Long.BYTES)
-                        != TABLE_MAGIC) {
-            return;
-        }
-        List<Map.Entry<ByteString, ByteString>> index;
-        try {
-            CodedInputStream footer = CodedInputStream.newInstance(table, table.length - FOOTER, FOOTER);
-            footer.readRawVarint64();
-            footer.readRawVarint64();
-            index = rows(file, table, footer);
-        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new IOException(file + " is truncated or damaged", e);
-        }
-        for (Map.Entry<ByteString, ByteString> block : index) {
-            for (Map.Entry<ByteString, ByteString> row :
-                    rows(file, table, block.getValue().newCodedInput())) {
-                int keyEnd = row.getKey().size() - Long.BYTES;
-                long sequenceAndKind =
-                        row.getKey().substring(keyEnd).newCodedInput().readFixed64();
-                reader.read(new Entry(
-                        row.getKey().substring(0, keyEnd),
-                        sequenceAndKind >>> Byte.SIZE,
-                        (byte) sequenceAndKind == PUT ? Optional.of(row.getValue()) : Optional.empty()));
-            }
-        }
-    }
-
-    /** The rows of the block that a handle (offset and size) names. Each key shares a prefix with the key before it. */
-    private static List<Map.Entry<ByteString, ByteString>> rows(Path file, byte[] table, CodedInputStream handle)
-            throws IOException {
-        int offset = handle.readRawVarint32();
-        int size = handle.readRawVarint32();
-        ByteBuffer trailer =
-                ByteBuffer.wrap(table, offset + size, BLOCK_TRAILER).order(ByteOrder.LITTLE_ENDIAN);
-        boolean packed = trailer.get() == SNAPPY;
-        if (trailer.getInt() != LogFile.checksum(ByteBuffer.wrap(table, offset, size + 1))) {
-            throw new IOException(file + " is damaged at byte " + offset);
-        }
-        byte[] block = Arrays.copyOfRange(table, offset, offset + size);
-        try {
-            block = packed ? Snappy.unpack(block) : block;
-        } catch (IOException e) {
-            throw new IOException(file + " is damaged at byte " + offset + ": " + e.getMessage(), e);
-        }
-        int restarts = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN).getInt(block.length - Integer.BYTES);
-        CodedInputStream input = CodedInputStream.newInstance(block, 0, block.length - (restarts + 1) * Integer.BYTES);
-        List<Map.Entry<ByteString, ByteString>> rows = new ArrayList<>();
-        ByteString key = ByteString.EMPTY;
-        while (!input.isAtEnd()) {
-            int shared = input.readRawVarint32();
-            int own = input.readRawVarint32();
-            int valueSize = input.readRawVarint32();
-            key = key.substring(0, shared).concat(ByteString.copyFrom(input.readRawBytes(own)));
-            rows.add(Map.entry(key, ByteString.copyFrom(input.readRawBytes(valueSize))));
-        }
-        return rows;
     }
 }

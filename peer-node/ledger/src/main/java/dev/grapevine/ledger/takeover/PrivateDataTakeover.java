@@ -181,15 +181,18 @@ public final class PrivateDataTakeover {
         tooEarly = false;
         if (isNewTakeover || missing() > 0) {
             long end = hasGivenUpRemovedBlocks() ? ledger.chain().height() : Long.MAX_VALUE;
-            goPeer.readCommittedSets(ledger.channel(), (id, set) -> {
-                if (id.block() < end) {
-                    committedBatch
-                            .computeIfAbsent(id, first -> new ArrayList<>())
-                            .add(set);
-                    neededHeight = Math.max(neededHeight, id.block() + 1);
-                    added(set);
-                }
-            });
+            goPeer.readCommittedSets(
+                    ledger.channel(),
+                    (id, set) -> {
+                        if (id.block() < end) {
+                            committedBatch
+                                    .computeIfAbsent(id, first -> new ArrayList<>())
+                                    .add(set);
+                            neededHeight = Math.max(neededHeight, id.block() + 1);
+                            added(set);
+                        }
+                    },
+                    this::skip);
             writeBatch();
         }
         if (ledger.validatedHeight() < neededHeight) {
@@ -215,13 +218,24 @@ public final class PrivateDataTakeover {
     private void importUncommittedOnce() throws IOException {
 
         if (isNewTakeover) {
-            goPeer.readUncommittedSets(ledger.channel(), set -> {
-                uncommittedBatch.add(set);
-                added(set.writes());
-            });
+            goPeer.readUncommittedSets(
+                    ledger.channel(),
+                    set -> {
+                        uncommittedBatch.add(set);
+                        added(set.writes());
+                    },
+                    this::skip);
             writeBatch();
             mark.replace(privateFiles(goPeer));
         }
+    }
+
+    /** The ledger checks each write set against its block, so a skipped row can only leave a write set missing. */
+    private void skip(IOException damage) {
+        LOG.warn(
+                "Private data takeover skips damaged data: channel={} reason={}",
+                ledger.channel(),
+                Printable.reason(damage));
     }
 
     private void added(ByteString set) {

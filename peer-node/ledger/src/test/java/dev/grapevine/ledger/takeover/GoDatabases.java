@@ -32,7 +32,7 @@ public final class GoDatabases {
 
     public static List<PrivateWriteSet> uncommitted(Path directory, ChannelId channel) throws IOException {
         List<PrivateWriteSet> sets = new ArrayList<>();
-        new GoPeerFolder(directory).readUncommittedSets(channel, sets::add);
+        new GoPeerFolder(directory).readUncommittedSets(channel, sets::add, LogFile.DamageHandler.FAIL);
         return sets;
     }
 

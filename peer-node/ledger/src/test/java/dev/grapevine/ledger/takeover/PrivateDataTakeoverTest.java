@@ -139,6 +139,23 @@ class PrivateDataTakeoverTest {
                 .containsExactly("early", "late");
     }
 
+    @Test
+    void importsWhatFollowsADamagedTable() throws IOException {
+        define(ORG1, ORG2);
+        commit("lost", false);
+        commit("intact", true);
+        // The footer has LevelDB's magic number, and names an index block with a wrong checksum.
+        Files.write(
+                Files.createDirectories(folder.resolve("ledgersData/pvtdataStore"))
+                        .resolve("000000.ldb"),
+                ByteString.fromHex("00".repeat(100) + "57fb808b247547db").toByteArray());
+
+        Summary summary = takeOver().join();
+
+        assertThat(summary.committed()).isOne();
+        assertThat(summary.missing()).isOne();
+    }
+
     /** The copy of the blocks has stopped at a damaged one, and the rest comes from the network. */
     @Test
     void waitsForBlocksThatTheGoPeerHadPrivateDataOf() throws IOException {
