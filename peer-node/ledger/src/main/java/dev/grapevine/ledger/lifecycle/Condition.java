@@ -55,7 +55,8 @@ public enum Condition {
     IMPORTING(
             "is importing private data",
             new Row(LATER, YES, LATER, YES, YES, KEEPS_OLDER, YES),
-            "Wait until the import has ended."),
+            "Wait until the import has ended. If an attempt has failed, fix that cause, or move the Go peer's ledgersData"
+                    + " away and restart this peer."),
     /** The search reads the old blocks. */
     SCANNING(
             "is being searched for missing private data",
