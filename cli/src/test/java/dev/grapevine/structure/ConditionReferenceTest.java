@@ -3,15 +3,12 @@ package dev.grapevine.structure;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.proto.Checkout;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +22,6 @@ class ConditionReferenceTest {
 
     @Test
     void theManualIsUpToDate() throws IOException {
-        Path file = Checkout.path("docs/ledger-care.md");
-        String page = Files.readString(file);
-        assertThat(page).contains(BEGIN);
-
         String heading = Stream.of(Operation.values())
                 .map(Operation::label)
                 .collect(joining(" | ", "\n| condition | the channel… | ", " |\n"));
@@ -36,7 +29,7 @@ class ConditionReferenceTest {
         Map<String, List<Condition>> byRules = Stream.of(Condition.values())
                 .collect(groupingBy(ConditionReferenceTest::rules, LinkedHashMap::new, toList()));
         String rows = byRules.values().stream().map(ConditionReferenceTest::row).collect(joining());
-        KeyReferenceTest.assertGenerated(file, page.substring(0, page.indexOf(BEGIN)) + BEGIN + heading + rule + rows);
+        GeneratedText.assertRest(Checkout.path("docs/ledger-care.md"), BEGIN, heading + rule + rows);
     }
 
     /** Conditions with equal rules share a row. */

@@ -32,13 +32,9 @@ class KeyReferenceTest {
 
     @Test
     void theManualIsUpToDate() throws IOException {
-        Path file = Checkout.path("docs/configuration.md");
-        String page = Files.readString(file);
-        assertThat(page).contains(BEGIN);
-
         String tables =
                 KeyCatalogue.SECTIONS.stream().map(KeyReferenceTest::table).collect(joining());
-        assertGenerated(file, page.substring(0, page.indexOf(BEGIN)) + BEGIN + contents() + tables + goPeerTable());
+        GeneratedText.assertRest(Checkout.path("docs/configuration.md"), BEGIN, contents() + tables + goPeerTable());
     }
 
     /** The file keeps its selection of keys, their order and its comments. */
@@ -63,7 +59,7 @@ class KeyReferenceTest {
                     .append('\n');
         }
 
-        assertGenerated(file, expected.toString());
+        GeneratedText.assertFile(file, expected.toString());
     }
 
     @Test
@@ -96,16 +92,6 @@ class KeyReferenceTest {
                             .as("%s is used", constant)
                             .isTrue();
                 });
-    }
-
-    static void assertGenerated(Path file, String expected) throws IOException {
-        if (Boolean.getBoolean("generate")) {
-            Files.writeString(file, expected);
-        }
-        assertThat(file)
-                .as("run this test with -Dgenerate=true to update the file")
-                .usingCharset("UTF-8")
-                .hasContent(expected);
     }
 
     /** Scripts that edit the file expect Fabric's spelling, such as 7200s. */

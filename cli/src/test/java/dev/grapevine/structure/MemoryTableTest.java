@@ -1,12 +1,10 @@
 package dev.grapevine.structure;
 
 import static java.util.stream.Collectors.joining;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.memory.Account;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
@@ -17,26 +15,18 @@ class MemoryTableTest {
     private static final Path PAGE = Checkout.path("docs/sizing.md");
     private static final String BEGIN =
             "<!-- Generated from dev.grapevine.proto.memory.Account by MemoryTableTest. -->\n";
-    private static final String END = "\n<!-- End of the generated part. -->";
     private static final String HEADER =
             "\n| account | area | serves | limit | contents | when it is full |\n|---|---|---|---|---|---|\n";
 
     @Test
     void isUpToDate() throws IOException {
-        String page = Files.readString(PAGE);
-        assertThat(page).contains(BEGIN, END);
-        String expected = page.substring(0, page.indexOf(BEGIN))
-                + Arrays.stream(Account.values()).map(MemoryTableTest::row).collect(joining("", BEGIN + HEADER, ""))
-                + page.substring(page.indexOf(END));
-
-        if (Boolean.getBoolean("generate")) {
-            Files.writeString(PAGE, expected);
-        }
-
-        assertThat(PAGE)
-                .as("run this test with -Dgenerate=true to update the page")
-                .usingCharset("UTF-8")
-                .hasContent(expected);
+        GeneratedText.assertPart(
+                PAGE,
+                BEGIN,
+                HEADER
+                        + Arrays.stream(Account.values())
+                                .map(MemoryTableTest::row)
+                                .collect(joining()));
     }
 
     private static String row(Account account) {

@@ -1,14 +1,12 @@
 package dev.grapevine.structure;
 
 import static java.util.stream.Collectors.joining;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.metrics.Metric;
 import dev.grapevine.proto.metrics.MetricCatalogue;
 import dev.grapevine.proto.metrics.MetricSection;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -16,25 +14,15 @@ import org.junit.jupiter.api.Test;
 class MetricReferenceTest {
     private static final Path PAGE = Checkout.path("docs/monitoring.md");
     private static final String BEGIN = "<!-- Generated from dev.grapevine.proto.metrics by MetricReferenceTest. -->\n";
-    private static final String END = "\n<!-- End of the generated part. -->";
 
     @Test
     void isUpToDate() throws IOException {
-        String page = Files.readString(PAGE);
-        assertThat(page).contains(BEGIN, END);
-        String expected = page.substring(0, page.indexOf(BEGIN))
-                + MetricCatalogue.SECTIONS.stream()
+        GeneratedText.assertPart(
+                PAGE,
+                BEGIN,
+                MetricCatalogue.SECTIONS.stream()
                         .map(MetricReferenceTest::table)
-                        .collect(joining("", BEGIN, ""))
-                + page.substring(page.indexOf(END));
-        if (Boolean.getBoolean("generate")) {
-            Files.writeString(PAGE, expected);
-        }
-
-        assertThat(PAGE)
-                .as("run this test with -Dgenerate=true to update the page")
-                .usingCharset("UTF-8")
-                .hasContent(expected);
+                        .collect(joining()));
     }
 
     private static String table(MetricSection section) {
