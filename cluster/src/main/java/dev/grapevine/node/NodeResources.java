@@ -10,7 +10,9 @@ import dev.grapevine.proto.time.Pool;
 import dev.grapevine.proto.time.WorkerQueue;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
@@ -37,6 +39,9 @@ public final class NodeResources implements AutoCloseable {
     /** A peer needs half of this before it has any work. */
     private static final long LEAST_MEMORY = 64L << 20;
 
+    /** The resources of this JVM that have not been closed. */
+    private static final Set<NodeResources> OPEN = ConcurrentHashMap.newKeySet();
+
     private final MemoryWatch memory;
     private final NettyThreads network;
     private final PoolThreads ofWorkers;
@@ -58,6 +63,7 @@ public final class NodeResources implements AutoCloseable {
                 new ServiceThreads.Stage(TASKS_OF_PROCESSOR * processors, LONG_TASK));
         this.services = new ServiceThreads(new ServiceThreads.Limits(stages, heap.serviceThreads()), ofServices);
         this.control = Pool.CONTROL.threadPerTask(watched(Pool.CONTROL));
+        OPEN.add(this);
     }
 
     private ThreadFactory watched(Pool pool) {
@@ -99,11 +105,16 @@ public final class NodeResources implements AutoCloseable {
      * resources they use. Call this before creating any resources, because servers and pools are sized when they start.
      *
      * @throws IllegalArgumentException if the size is below 64 MiB or above the JVM's heap limit
+     * @throws IllegalStateException if the size would change while any resources are open
      */
     public static void limitMemory(long bytes) {
         if (bytes < LEAST_MEMORY || bytes > ParentBudget.maxHeap()) {
             throw new IllegalArgumentException("the memory limit must be between 64 MiB and the heap limit of "
                     + ParentBudget.maxHeap() + " bytes, not " + bytes + " bytes");
+        }
+        if (!OPEN.isEmpty() && bytes != ParentBudget.ofProcess().heap()) {
+            throw new IllegalStateException("the memory limit cannot change while a node or its resources are open;"
+                    + " set it before creating them");
         }
         ParentBudget.ofProcess().resize(bytes);
     }
@@ -218,6 +229,7 @@ public final class NodeResources implements AutoCloseable {
         services.shutdown();
         control.shutdown();
         network.close();
+        OPEN.remove(this);
     }
 
     /** Learns from threads that there is no memory left. After that nothing is sure to work, though most of it may go on. */

@@ -3,9 +3,10 @@ package dev.grapevine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.ParentBudget;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Tag;
@@ -41,17 +42,35 @@ class NodeResourcesTest {
     }
 
     @Test
-    void anApplicationCanLimitTheMemoryOfAllAccounts() {
-        long limit = 64L << 20;
-        try {
-            NodeResources.limitMemory(limit);
+    void anApplicationCanLimitTheMemoryOfAllAccountsWhileNoResourcesAreOpen() throws Exception {
+        ChildJvm run = ChildJvm.run(List.of(), LimitingApplication.class);
 
-            assertThat(Account.CHAINCODE.quota().limit()).isEqualTo(limit / 4);
-            assertThat(HeapNeed.largestBlock()).isEqualTo(limit / 4);
+        assertThat(run.exitCode()).as(run.output()).isZero();
+    }
+
+    /** The budget belongs to the process, so this needs a JVM in which no other test has resources. */
+    static final class LimitingApplication {
+        private LimitingApplication() {}
+
+        public static void main(String[] arguments) {
+            long limit = 64L << 20;
             assertThatThrownBy(() -> NodeResources.limitMemory(limit - 1)).hasMessageContaining("between 64 MiB and");
             assertThatThrownBy(() -> NodeResources.limitMemory(Long.MAX_VALUE)).hasMessageContaining("heap limit");
-        } finally {
-            NodeResources.limitMemory(ParentBudget.maxHeap());
+            NodeResources.limitMemory(limit);
+
+            try (NodeResources resources = NodeResources.create(1, 1)) {
+                NodeResources closedTwice = NodeResources.create(1, 1);
+                closedTwice.close();
+                closedTwice.close();
+                NodeResources.limitMemory(limit);
+                assertThatThrownBy(() -> NodeResources.limitMemory(2 * limit))
+                        .isInstanceOf(IllegalStateException.class);
+                assertThat(Account.CHAINCODE.quota().limit()).isEqualTo(limit / 4);
+                assertThat(HeapNeed.largestBlock()).isEqualTo(limit / 4);
+            }
+
+            NodeResources.limitMemory(2 * limit);
+            assertThat(HeapNeed.largestBlock()).isEqualTo(limit / 2);
         }
     }
 
