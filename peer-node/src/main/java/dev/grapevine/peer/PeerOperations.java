@@ -4,6 +4,7 @@ import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.admin.LedgerOperations;
 import java.io.IOException;
@@ -29,6 +30,11 @@ record PeerOperations(
                 report.setVerify(verification.run(wanted.getVerify(), progress)).build();
             case REPAIR ->
                 report.setRepair(repair.run(wanted.getRepair(), progress)).build();
+            case REBUILD -> {
+                RebuildLedger request = wanted.getRebuild();
+                channels.require(request.getChannel()).ledger().rebuild(request.getFrom(), progress);
+                yield report.setRebuild(true).build();
+            }
             case KIND_NOT_SET ->
                 throw new IllegalArgumentException("this peer does not know the operation; upgrade it");
         };

@@ -10,7 +10,9 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.BackupResult;
+import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.PruneRequest;
+import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.RepairedLedger;
@@ -109,6 +111,41 @@ class PeerAdminTest {
 
         awaitValidation();
         assertThat(admin.snapshot(CHANNEL).join()).isNotEmptyDirectory();
+    }
+
+    @Test
+    void aRebuildIsRefusedDuringAnotherOperationAndSucceedsAfterIt() {
+        List<CompletableFuture<Void>> rebuilds = new ArrayList<>();
+        admin.verify(VerifyRequest.getDefaultInstance(), status -> rebuilds.add(admin.rebuild(CHANNEL, 0)))
+                .join();
+
+        assertThatThrownBy(rebuilds.get(0)::join).hasMessageEndingWith("running on this peer: verify; try again later");
+        admin.rebuild(CHANNEL, 0).join();
+        awaitValidation();
+    }
+
+    @Test
+    void theCheckBeforeARebuildReportsItsProgressAndCanBeCancelled() throws Exception {
+        CompletableFuture<String> progress = new CompletableFuture<>();
+        CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        CompletableFuture<?> rebuild = admin.run(
+                LedgerOperation.newBuilder()
+                        .setRebuild(RebuildLedger.newBuilder().setChannel(CHANNEL.name()))
+                        .build(),
+                status -> {
+                    progress.complete(status);
+                    cancelled.join();
+                });
+        assertThat(progress).succeedsWithin(Duration.ofMinutes(1)).asString().contains("checked 1 of");
+
+        // A rebuild could not finish without the workers.
+        try (AutoCloseable stalled = occupy(network.resources().workers())) {
+            rebuild.cancel(false);
+            cancelled.complete(null);
+            eventually(() -> assertThat(admin.backup()).succeedsWithin(Duration.ofMinutes(1)));
+
+            assertThat(admin.status(CHANNEL).join().getValidatedHeight()).isEqualTo(4);
+        }
     }
 
     @Test

@@ -45,15 +45,26 @@ public record AdminClient(Connection connection) {
     }
 
     /**
-     * Has the node begin to compute a channel's state anew. There is no deadline, because the node checks its ledger first.
+     * Has the node check a ledger and schedule its rebuild. There is no deadline, because the check may take hours.
      *
      * @param from number of the first block whose transactions are checked again
      */
-    public void rebuild(String channel, long from) {
-        connection.call(() -> AdminGrpc.newBlockingStub(connection.channel())
-                .rebuildLedger(signed(AdminRequest.newBuilder()
-                        .setRebuildLedger(
-                                RebuildLedger.newBuilder().setChannel(channel).setFrom(from)))));
+    public void rebuild(String channel, long from, Progress progress) {
+        RebuildLedger.Builder wanted =
+                RebuildLedger.newBuilder().setChannel(channel).setFrom(from);
+        connection.call(() -> {
+            try {
+                return await(LedgerOperation.newBuilder().setRebuild(wanted), progress);
+            } catch (StatusRuntimeException e) {
+                Status.Code code = e.getStatus().getCode();
+                if (code != Status.Code.INVALID_ARGUMENT && code != Status.Code.UNIMPLEMENTED) {
+                    throw e;
+                }
+                // An older peer has only this call.
+                return AdminGrpc.newBlockingStub(connection.channel())
+                        .rebuildLedger(signed(AdminRequest.newBuilder().setRebuildLedger(wanted)));
+            }
+        });
     }
 
     /** Runs an operation on the peer's ledgers and returns its result. There is no deadline, and the operation ends with the connection. */
@@ -63,23 +74,25 @@ public record AdminClient(Connection connection) {
 
     /** Runs an operation like {@link #operate}, and tells its announcements from its progress. */
     OperationReport operateWith(LedgerOperation.Builder wanted, Progress progress) {
-        return connection.call(() -> {
-            Iterator<OperationReport> reports = AdminGrpc.newBlockingStub(connection.channel())
-                    .runOperation(signed(AdminRequest.newBuilder().setLedgerOperation(wanted)));
-            while (reports.hasNext()) {
-                OperationReport report = reports.next();
-                switch (report.getContentCase()) {
-                    case PROGRESS -> progress.report(report.getProgress());
-                    case ANNOUNCEMENT -> progress.announce(report.getAnnouncement());
-                    default -> {
-                        return report;
-                    }
+        return connection.call(() -> await(wanted, progress));
+    }
+
+    private OperationReport await(LedgerOperation.Builder wanted, Progress progress) {
+        Iterator<OperationReport> reports = AdminGrpc.newBlockingStub(connection.channel())
+                .runOperation(signed(AdminRequest.newBuilder().setLedgerOperation(wanted)));
+        while (reports.hasNext()) {
+            OperationReport report = reports.next();
+            switch (report.getContentCase()) {
+                case PROGRESS -> progress.report(report.getProgress());
+                case ANNOUNCEMENT -> progress.announce(report.getAnnouncement());
+                default -> {
+                    return report;
                 }
             }
-            throw Status.INTERNAL
-                    .withDescription("the operation has ended without a result")
-                    .asRuntimeException();
-        });
+        }
+        throw Status.INTERNAL
+                .withDescription("the operation has ended without a result")
+                .asRuntimeException();
     }
 
     /**

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
                     + " and wait until that is done.",
             "Only for administrators of its organisation. The peer first checks the ledger, and refuses a"
                     + " damaged one. During the rebuild it replicates and serves"
-                    + " blocks, but refuses state queries. The rebuild continues if this command is"
-                    + " interrupted or the peer restarts."
+                    + " blocks, but refuses state queries. Interrupting this command cancels the check. After the"
+                    + " check, the rebuild continues even if the peer restarts."
         },
         mixinStandardHelpOptions = true)
 final class RebuildCommand implements Runnable {
@@ -53,7 +53,7 @@ final class RebuildCommand implements Runnable {
         try (Connection connection = node.open(node.address())) {
             AdminClient admin = new AdminClient(connection);
             height = node.output().during(() -> progress, () -> {
-                admin.rebuild(channel.name(), from);
+                admin.rebuild(channel.name(), from, status -> progress = status);
                 return awaitEnd(admin);
             });
         }
@@ -78,10 +78,18 @@ final class RebuildCommand implements Runnable {
                             "the ledger is being rebuilt, but the caller may not query the progress: " + refusal);
                 })
                 .orElseThrow(() -> new CommandFailure(node.address() + " does not report its progress"));
+        requireProgress(channel.name(), status);
+        return status;
+    }
+
+    /** Fails if a status shows that the rebuild has been given up. */
+    static void requireProgress(String channel, ChannelStatusResponse status) {
         for (ChannelCondition condition : status.getConditionsList()) {
-            if (condition.getRefusedOperationsList().contains(Operation.REBUILD.label())) {
-                throw new CommandFailure("the rebuild cannot go on: channel " + channel.name() + " "
-                        + condition.getReason() + ". " + condition.getRemedy());
+            // A ledger can be pruned only after its rebuild has ended.
+            if (condition.getRefusedOperationsList().contains(Operation.REBUILD.label())
+                    && !condition.getName().equals(Condition.LACKS_FIRST_BLOCKS.label())) {
+                throw new CommandFailure("the rebuild cannot go on: channel " + channel + " " + condition.getReason()
+                        + ". " + condition.getRemedy());
             }
         }
         // The peer reports the earlier obstacle until it has dropped the state.
@@ -90,6 +98,5 @@ final class RebuildCommand implements Runnable {
         if (!status.getValidationObstacle().isEmpty() && !isValidating) {
             throw new CommandFailure(status.getValidationObstacle());
         }
-        return status;
     }
 }

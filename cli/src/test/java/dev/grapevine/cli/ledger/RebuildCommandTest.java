@@ -8,12 +8,14 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rebuilds the state of a peer that has taken over a Go peer's 31 blocks of {@code lab}. */
 @Tag("system")
 class RebuildCommandTest {
+    private static final ChannelId LAB = new ChannelId("lab");
+
     @TempDir
     private Path folder;
 
@@ -37,6 +41,8 @@ class RebuildCommandTest {
             assertThat(run(address, "ledger", "rebuild").out()).contains("all 31 blocks of lab are validated");
             eventually(() -> assertThat(run(address, "channel", "info").out()).doesNotContain("condition"));
 
+            assertThat(run(address, "absent", "ledger", "rebuild").err()).contains("absent");
+
             Files.writeString(folder.resolve("data/ledgers/lab/chain/CURRENT"), "damaged");
             CommandRun refused = run(address, "ledger", "rebuild");
 
@@ -46,6 +52,11 @@ class RebuildCommandTest {
 
             assertThat(run(address, "ledger", "repair").exitCode()).isZero();
             assertThat(run(address, "ledger", "rebuild").out()).contains("all 31 blocks of lab are validated");
+
+            // The retention may prune the ledger before the command sees the end of the rebuild.
+            eventually(() -> assertThat(peer.admin().prune(LAB, 5)).succeedsWithin(Duration.ofMinutes(1)));
+            RebuildCommand.requireProgress(LAB.name(), peer.admin().status(LAB).join());
+            assertThat(run(address, "ledger", "rebuild").err()).contains("lacks its first blocks");
         }
     }
 
@@ -54,10 +65,14 @@ class RebuildCommandTest {
     }
 
     private CommandRun run(String address, String group, String command) {
+        return run(address, LAB.name(), group, command);
+    }
+
+    private CommandRun run(String address, String channel, String group, String command) {
         return CommandRun.of(
                 group,
                 command,
-                "--channel=lab",
+                "--channel=" + channel,
                 "--peer=" + address,
                 "--msp-id=Org1MSP",
                 "--msp-dir=" + organisation().resolve("users/Admin@org1.lab/msp"));

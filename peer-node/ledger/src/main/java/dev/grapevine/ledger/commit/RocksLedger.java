@@ -29,6 +29,7 @@ import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
@@ -343,16 +344,24 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      *     long as they lead to the stored commit hashes
      * @throws OperationRefusedException if a condition prevents the rebuild, such as damage that the audit has found
      */
-    public void rebuild(long from) {
+    public void rebuild(long from, Progress progress) {
         conditions().require(Operation.REBUILD);
         try {
             // The audit records the damage that it finds, and the order is then refused.
-            audit().run(new Pace(0, status -> requireOpen()));
+            audit().run(new Pace(0, status -> {
+                requireOpen();
+                progress.report(status);
+            }));
         } catch (IOException e) {
             throw new UncheckedIOException("the ledger of channel " + channel + " cannot be checked", e);
         }
         validation.restart(from);
         committer.wake();
+    }
+
+    /** As {@link #rebuild(long, Progress)}, without progress reports. */
+    public void rebuild(long from) {
+        rebuild(from, Progress.NONE);
     }
 
     @Override

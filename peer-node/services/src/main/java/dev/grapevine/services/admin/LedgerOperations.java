@@ -70,11 +70,6 @@ public final class LedgerOperations implements AutoCloseable {
         return call.outcome;
     }
 
-    /** The threads for work that may take long and needs no turn. */
-    Executor control() {
-        return control;
-    }
-
     /** Begins a chain of futures with a value, or with a cancellation once the peer is stopping. */
     <T> CompletableFuture<T> unlessStopping(T value) {
         return stopping

@@ -48,15 +48,6 @@ public record LocalAdmin(
     }
 
     @Override
-    public CompletableFuture<Void> rebuild(ChannelId channel, long from) {
-        return open(channel)
-                .thenComposeAsync(
-                        earlier -> open(channel)
-                                .thenAccept(served -> served.ledger().rebuild(from)),
-                        operations.control());
-    }
-
-    @Override
     public CompletableFuture<Path> snapshot(ChannelId channel) {
         return onServices(
                 channel,

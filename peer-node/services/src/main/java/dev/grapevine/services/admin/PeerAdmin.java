@@ -11,6 +11,7 @@ import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.PruneRequest;
 import dev.grapevine.proto.admin.PruneResult;
+import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.VerifyRequest;
@@ -40,10 +41,10 @@ import java.util.function.Function;
  *   <li>{@link java.util.concurrent.CancellationException} if the peer is stopping or has stopped.
  * </ul>
  *
- * <p>Backup, pruning, verification and repair are <em>long operations</em>. A peer runs one at a time and refuses a
- * second one. Cancelling the future, or stopping the peer, ends the operation at its next safe point, and a new
- * operation is refused until then. Its {@link Progress} is called on the operation's thread, with at most two reports a
- * second.
+ * <p>Backup, pruning, verification, repair and the check before a rebuild are <em>long operations</em>. A peer runs one
+ * at a time and refuses a second one. Cancelling the future, or stopping the peer, ends the operation at its next safe
+ * point, and a new operation is refused until then. Its {@link Progress} is called on the operation's thread, with at
+ * most two reports a second.
  */
 @PublicApi
 public sealed interface PeerAdmin permits LocalAdmin {
@@ -95,7 +96,11 @@ public sealed interface PeerAdmin permits LocalAdmin {
      *
      * @param from the first block that is validated again; earlier blocks keep their validation codes
      */
-    CompletableFuture<Void> rebuild(ChannelId channel, long from);
+    default CompletableFuture<Void> rebuild(ChannelId channel, long from) {
+        RebuildLedger.Builder request =
+                RebuildLedger.newBuilder().setChannel(channel.name()).setFrom(from);
+        return resultOf(LedgerOperation.newBuilder().setRebuild(request), Progress.NONE, scheduled -> null);
+    }
 
     /**
      * Takes a snapshot in Fabric's format at the last committed block, and returns its directory once it is written.

@@ -74,8 +74,7 @@ class LocalAdminTest {
                 admin.requestSnapshot(CHANNEL, 1000),
                 admin.pendingSnapshots(CHANNEL),
                 admin.cancelSnapshot(CHANNEL, 1000),
-                admin.snapshot(CHANNEL),
-                admin.rebuild(CHANNEL, 0));
+                admin.snapshot(CHANNEL));
     }
 
     private void assertAllFail(List<CompletableFuture<?>> calls, Class<? extends Throwable> cause) {
