@@ -1,5 +1,6 @@
 package dev.grapevine.peer;
 
+import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -274,6 +275,18 @@ class ConditionsTableTest {
         }
 
         assertThat(recorded.metrics()).doesNotContain("ledger_transaction_count{");
+    }
+
+    /** A rollback is the only way to a snapshot of an earlier block, on a Go peer too. */
+    @Test
+    void aSnapshotIsTakenAtTheBlockOfARollback() throws IOException {
+        recorded.change(peer -> peer.rollback(LAB.name(), 20));
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(peer.admin().requestSnapshot(LAB, 0).join().value()).isEqualTo(20);
+            eventually(() -> assertThat(recorded.data().resolve("snapshots/completed/lab/20"))
+                    .exists());
+        }
     }
 
     @Test

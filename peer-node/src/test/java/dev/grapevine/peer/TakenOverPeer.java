@@ -64,6 +64,10 @@ final class TakenOverPeer implements AutoCloseable {
         settings.put(key, value);
     }
 
+    void unset(String key) {
+        settings.remove(key);
+    }
+
     Path data() {
         return directory.resolve("data");
     }
@@ -88,13 +92,14 @@ final class TakenOverPeer implements AutoCloseable {
         return peer;
     }
 
-    /** Waits until all channels that are not rolled back have validated, searched and imported what they have. */
+    /** Waits until all channels have validated their blocks and, unless they are rolled back, have searched and imported their private data. */
     static void awaitQuiet(GossipPeer peer) {
         for (ServedChannel channel : peer.parts().channels().open().all()) {
             Conditions conditions = channel.ledger().conditions();
-            eventually(() -> assertThat(conditions.has(Condition.ROLLED_BACK)
-                            || Stream.of(Condition.VALIDATING, Condition.SCANNING, Condition.IMPORTING)
-                                    .noneMatch(conditions::has))
+            eventually(() -> assertThat(!conditions.has(Condition.VALIDATING)
+                            && (conditions.has(Condition.ROLLED_BACK)
+                                    || Stream.of(Condition.SCANNING, Condition.IMPORTING)
+                                            .noneMatch(conditions::has)))
                     .as("%s", conditions.active().toList())
                     .isTrue());
         }

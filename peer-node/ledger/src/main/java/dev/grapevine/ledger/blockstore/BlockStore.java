@@ -52,8 +52,8 @@ public final class BlockStore extends ChannelDatabase {
         long former = preResetHeight;
         return former == 0
                 ? Optional.empty()
-                : Optional.of(
-                        "this peer endorses nothing until the channel has its former height " + former + " again");
+                : Optional.of("it has " + height + " of " + former
+                        + " blocks, and this peer endorses nothing until it has them all again");
     }
 
     private Optional<String> missingBeginning() {

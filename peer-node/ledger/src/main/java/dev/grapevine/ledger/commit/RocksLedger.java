@@ -92,8 +92,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.invalid = new InvalidTransactionLog(channel, chain, readers, System::nanoTime);
         this.validation = new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
         // The chain's height is read first, since a block may be committed between the two reads.
-        conditions()
-                .derive(Condition.VALIDATING, () -> validation.progress(Math.max(chain.height(), preResetHeight())));
+        conditions().derive(Condition.VALIDATING, () -> validation.progress(chain.height()));
         this.privateData = validation.privateData(chain::height, loop, readers);
         this.snapshots = validation.snapshots(export, store.requestedSnapshots());
         this.pruner = validation.pruner(chain, this::changed);

@@ -46,9 +46,10 @@ public enum Condition {
             new Row(NO, NO, NO, YES, NO, YES, YES),
             "Fix that cause and run 'grapevine ledger rebuild'. If this peer only has to replicate the channel, list it"
                     + " in peer.readiness.ignoreChannels."),
+    /** The state is right for the remaining blocks, and a rollback is the only way to a snapshot of an earlier block. */
     ROLLED_BACK(
             "was rolled back",
-            new Row(NO, LATER, LATER, YES, LATER, YES, YES),
+            new Row(NO, LATER, LATER, YES, YES, YES, YES),
             "Wait until the ordering service or another peer has sent the blocks. If they no longer exist, stop the peer"
                     + " and delete the channel's file __preResetHeight."),
     /** The ledger does not have the Go peer's private data yet, so its backup must not displace a complete one. */

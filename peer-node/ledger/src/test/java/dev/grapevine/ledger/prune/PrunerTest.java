@@ -4,6 +4,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignaturePolicy;
@@ -24,6 +25,7 @@ import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
@@ -37,6 +39,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +48,7 @@ import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -311,6 +315,46 @@ class PrunerTest {
     }
 
     @Test
+    void aSecondPruningIsRefusedAndSucceedsAfterTheFirst() throws IOException {
+        commit(shop());
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+        FutureTask<PruneResult> first = new FutureTask<>(() -> pruner().prune(1, Optional.empty(), status -> {
+            begun.complete(null);
+            mayEnd.join();
+        }));
+        new Thread(first).start();
+        begun.join();
+
+        Throwable refusal = catchThrowable(this::pruneAll);
+        mayEnd.complete(null);
+
+        assertThat(refusal).hasMessageEndingWith("is being pruned already; try again later");
+        assertThat(first).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(pruneAll().getFirstAfter()).isEqualTo(2);
+    }
+
+    @Test
+    void aPruningThatARebuildHasOvertakenIsRepeated() throws IOException {
+        commit(shop().write("key", LARGE));
+        commit(shop());
+        List<KeyModification> before = history();
+
+        // The pruning checks the free space between reading a slice and removing it.
+        assertThatThrownBy(() -> pruner().prune(3, Optional.empty(), Progress.NONE, directory -> {
+                    ledger.rebuild(0);
+                    while (ledger.conditions().rule(Operation.PRUNE).refuses()) {
+                        Thread.onSpinWait();
+                    }
+                    return 1L << 40;
+                }))
+                .hasMessageEndingWith("rebuilt or reopened during the pruning; try again");
+
+        assertThat(pruneAll().getFirstAfter()).isEqualTo(3);
+        assertThat(history()).hasSize(1).isEqualTo(before);
+    }
+
+    @Test
     void aDiskWithoutRoomForAFlushLosesWholeFilesOfOldBlocks() throws IOException {
         fill(1);
         reopen();
@@ -405,7 +449,7 @@ class PrunerTest {
         ledgers.preResetHeight(NAME).raise(10);
         reopen();
 
-        assertThatThrownBy(this::pruneAll).hasMessageContaining("is being rebuilt");
+        assertThatThrownBy(this::pruneAll).hasMessageContaining("was rolled back");
         assertThat(ledger.first()).isZero();
     }
 
