@@ -4,21 +4,20 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
-import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.NodeResources;
-import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.doctor.Doctor;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.GoPeerSettings;
+import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.takeover.TakeoverCheck;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,33 +75,21 @@ public final class DoctorCommand implements Callable<Integer> {
         try (NodeResources resources = NodeResources.create(1, 1)) {
             List<Finding> findings = new ArrayList<>(peer.findings());
             findings.addAll(output.during(
-                    () -> "calling the peer and its bootstrap peers",
-                    () -> examine(peer.configuration().node(), resources)));
+                    () -> "calling the peer and its bootstrap peers", () -> examine(peer.configuration(), resources)));
             return findings;
         }
     }
 
-    static List<Finding> examine(NodeConfiguration configuration, NodeResources resources) {
+    static List<Finding> examine(PeerConfiguration configuration, NodeResources resources) {
         // Before the calls that follow, of which the peer may refuse some.
-        List<Finding> ofPeer = OperationsAnswers.findings(configuration.operations());
-        List<Finding> findings = new ArrayList<>(Doctor.examine(configuration, resources, Clock.systemUTC()));
+        OperationsAnswers answers = OperationsAnswers.of(configuration.operations());
+        List<Finding> findings = new ArrayList<>(Doctor.examine(configuration.node(), resources, Clock.systemUTC()));
         // A failed health check, such as a fork, is no reason to leave out the peer's channels.
-        List<Finding> ofChannels =
-                isWell(findings) ? RunningPeer.of(configuration).findings() : List.of();
-        ofPeer.stream()
-                .filter(finding -> ofChannels.stream().noneMatch(other -> isSame(finding, other)))
-                .forEach(findings::add);
-        findings.addAll(ofChannels);
+        RunningPeer.Report ofChannels =
+                isWell(findings) ? RunningPeer.of(configuration).report() : new RunningPeer.Report(List.of(), Set.of());
+        findings.addAll(answers.findings(ofChannels.withConditions()));
+        findings.addAll(ofChannels.findings());
         return findings;
-    }
-
-    /** The progress in a condition's detail may have changed between the two questions. */
-    private static boolean isSame(Finding check, Finding ofChannel) {
-        return Stream.of(Condition.values())
-                .map(condition -> " " + condition.phrase() + ": ")
-                .filter(ofChannel.what()::contains)
-                .map(phrase -> ofChannel.what().substring(0, ofChannel.what().indexOf(phrase) + phrase.length()))
-                .anyMatch(check.what()::startsWith);
     }
 
     private static boolean isWell(List<Finding> findings) {

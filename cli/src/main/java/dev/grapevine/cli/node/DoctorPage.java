@@ -2,9 +2,9 @@ package dev.grapevine.cli.node;
 
 import dev.grapevine.cli.Json;
 import dev.grapevine.node.NodeResources;
-import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.operations.Page;
 import dev.grapevine.node.operations.Reply;
+import dev.grapevine.peer.config.PeerConfiguration;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
  * a request begins an examination unless one is under way, and gets the last result.
  */
 final class DoctorPage implements Page {
-    private final NodeConfiguration configuration;
+    private final PeerConfiguration configuration;
     private final NodeResources resources;
     private CompletableFuture<Void> examination = CompletableFuture.completedFuture(null);
     private volatile Reply last = Reply.json(202, "state", "the first check has started; ask again in a few seconds");
 
-    DoctorPage(NodeConfiguration configuration, NodeResources resources) {
+    DoctorPage(PeerConfiguration configuration, NodeResources resources) {
         this.configuration = configuration;
         this.resources = resources;
     }

@@ -85,7 +85,7 @@ final class ForegroundPeer {
             LogbackLevels logging,
             StandalonePeer.Probes probes) {
         StandalonePeer.Host host = new StandalonePeer.Host(
-                BuildVersion.current(), logging, new DoctorPage(configuration.node(), resources), LogLine::show);
+                BuildVersion.current(), logging, new DoctorPage(configuration, resources), LogLine::show);
         return new StandalonePeer(configuration, resources, meters, host, probes);
     }
 

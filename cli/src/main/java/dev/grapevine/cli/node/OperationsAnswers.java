@@ -2,6 +2,7 @@ package dev.grapevine.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.grapevine.node.config.OperationsSettings;
 import dev.grapevine.node.doctor.Doctor;
 import dev.grapevine.node.doctor.Finding;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,14 +26,15 @@ import java.util.regex.Pattern;
  * off, or speaks TLS, which may demand a client certificate.
  */
 record OperationsAnswers(String health, String metrics, String network) {
+    private static final OperationsAnswers NONE = new OperationsAnswers("", "", "");
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final int MISSING_MINUTES = 10;
     private static final Pattern COUNTER =
             Pattern.compile("(gossip_rejected|gossip_comm_dropped)\\{reason=\"([^\"]*)\"} ([1-9]\\d*)");
 
-    static List<Finding> findings(OperationsSettings settings) {
+    static OperationsAnswers of(OperationsSettings settings) {
         if (settings.listenAddress().isEmpty() || settings.tls().isPresent()) {
-            return List.of();
+            return NONE;
         }
         String address = "http://" + Doctor.fromHere(settings.listenAddress().get());
         try {
@@ -39,15 +42,14 @@ record OperationsAnswers(String health, String metrics, String network) {
             HttpResponse<String> ready = get(address + "/readyz");
             HttpResponse<String> health = ready.statusCode() == 404 ? get(address + "/healthz") : ready;
             return new OperationsAnswers(
-                            health.body(),
-                            get(address + "/metrics").body(),
-                            get(address + "/network").body())
-                    .findings();
+                    health.body(),
+                    get(address + "/metrics").body(),
+                    get(address + "/network").body());
         } catch (IOException e) {
-            return List.of();
+            return NONE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return List.of();
+            return NONE;
         }
     }
 
@@ -57,15 +59,20 @@ record OperationsAnswers(String health, String metrics, String network) {
         return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
     }
 
-    List<Finding> findings() throws IOException {
+    /** @param explained the channels whose conditions are reported already, which the failed checks would repeat */
+    List<Finding> findings(Set<String> explained) {
         List<Finding> findings = new ArrayList<>();
-        for (JsonNode check : new ObjectMapper().readTree(health).path("failed_checks")) {
+        for (JsonNode check : parse(health).path("failed_checks")) {
+            if (explained.stream()
+                    .anyMatch(channel -> check.path("component").asText().equals("channel " + channel))) {
+                continue;
+            }
             String text = check.path("component").asText() + " "
                     + check.path("reason").asText();
             findings.add(
                     text.startsWith("peer is starting") ? Finding.note(text, "", "") : Finding.wrong(text, "", ""));
         }
-        for (JsonNode channel : new ObjectMapper().readTree(network).path("channels")) {
+        for (JsonNode channel : parse(network).path("channels")) {
             if (!channel.path("heap_need").asText().isEmpty()) {
                 findings.add(Finding.note(
                         "channel " + channel.path("name").asText() + " would halt at its largest blocks: "
@@ -80,6 +87,15 @@ record OperationsAnswers(String health, String metrics, String network) {
         counted("gossip_rejected", "rejected input since this peer started: ", findings);
         counted("gossip_comm_dropped", "messages that could not be sent since this peer started: ", findings);
         return findings;
+    }
+
+    /** A Go peer answers an unknown route with plain text. */
+    private static JsonNode parse(String body) {
+        try {
+            return new ObjectMapper().readTree(body);
+        } catch (IOException e) {
+            return MissingNode.getInstance();
+        }
     }
 
     /** This is no check of /healthz: a set that nobody has would take every peer of the collection out of service for good. */

@@ -13,30 +13,38 @@ import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
+import dev.grapevine.proto.settings.ServiceKeys;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Asks a running peer, in its own name, how it gets the blocks of its channels, and its bootstrap peers whether they see it there.
  *
  * @param identity the peer's own
+ * @param replicated the channels that the peer need not validate
  */
-record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
-    static RunningPeer of(NodeConfiguration configuration) {
+record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, List<String> replicated) {
+    /** @param withConditions the channels whose conditions are among the findings */
+    record Report(List<Finding> findings, Set<String> withConditions) {}
+
+    static RunningPeer of(PeerConfiguration configuration) {
+        NodeConfiguration node = configuration.node();
         return new RunningPeer(
-                configuration,
-                CallerOptions.load(
-                        configuration.localMspId().name(),
-                        configuration.mspConfigPath(),
-                        SignatureProvider.bouncyCastle()));
+                node,
+                CallerOptions.load(node.localMspId().name(), node.mspConfigPath(), SignatureProvider.bouncyCastle()),
+                configuration.services().get(ServiceKeys.READINESS_IGNORE_CHANNELS));
     }
 
-    List<Finding> findings() {
+    Report report() {
+        Set<String> withConditions = new HashSet<>();
         DiscoveryConfig addresses = configuration.settings().discovery();
         List<Finding> findings = new ArrayList<>();
         try (Connection connection = open(addresses.endpoint())) {
@@ -47,6 +55,9 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                             findings.add(channel(channel, status));
                             if (status.hasTrusted()) {
                                 findings.add(note(channel, AdminClient.describe(status.getTrusted())));
+                            }
+                            if (status.getConditionsCount() > 0) {
+                                withConditions.add(channel);
                             }
                             findings.addAll(conditions(channel, status.getConditionsList()));
                             findings.addAll(agreement(channel, status.getAgreement()));
@@ -60,17 +71,18 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
         } catch (CommandFailure e) {
             findings.add(Finding.note("the peer does not report its channels: " + e.getMessage(), "", ""));
         }
-        return findings;
+        return new Report(findings, withConditions);
     }
 
-    /** A fork and a stopped validation have findings of their own, since peers of earlier versions report them too. */
-    static List<Finding> conditions(String channel, List<ChannelCondition> conditions) {
+    /** A fork is reported with the channel's agreement, which peers of earlier versions have too. */
+    private List<Finding> conditions(String channel, List<ChannelCondition> conditions) {
         return conditions.stream()
                 .filter(condition -> !condition.getName().equals(Condition.FORKED.label()))
-                .filter(condition -> !condition.getName().equals(Condition.VALIDATION_STOPPED.label()))
                 .map(condition -> {
                     String what = "channel " + channel + " " + condition.getReason();
-                    return condition.getNeedsOperator()
+                    boolean isIntended = replicated.contains(channel)
+                            && condition.getName().equals(Condition.VALIDATION_STOPPED.label());
+                    return condition.getNeedsOperator() && !isIntended
                             ? Finding.wrong(what, "", condition.getRemedy())
                             : Finding.note(what, "", condition.getRemedy());
                 })
@@ -176,7 +188,9 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
     private static Finding channel(String name, ChannelStatusResponse status) {
         String height = "channel " + name + " is at height " + Long.toUnsignedString(status.getHeight());
         if (!status.getValidationObstacle().isEmpty()) {
-            return Finding.note(height + " and is not validated: " + status.getValidationObstacle(), "", "");
+            // A peer of an earlier version lists no conditions.
+            String cause = status.getConditionsCount() > 0 ? "" : ": " + status.getValidationObstacle();
+            return Finding.note(height + " and is not validated" + cause, "", "");
         }
         if (status.hasCatchUp()) {
             long behind = status.getCatchUp().getTarget() - status.getHeight();

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.grapevine.node.doctor.Finding;
-import java.io.IOException;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class OperationsAnswersTest {
     @Test
-    void tellsOfChecksThatFailAndOfWhatWasRefusedOrNotSent() throws IOException {
+    void tellsOfChecksThatFailAndOfWhatWasRefusedOrNotSent() {
         OperationsAnswers answers = new OperationsAnswers("""
             {"status":"Service Unavailable","failed_checks":[{"component":"channel lab","reason":"halted"}]}\
             """, """
@@ -20,7 +20,7 @@ class OperationsAnswersTest {
                 gossip_comm_messages_sent 7
                 """, "");
 
-        assertThat(answers.findings())
+        assertThat(answers.findings(Set.of()))
                 .extracting(Finding::level, Finding::what)
                 .containsExactly(
                         tuple(Finding.Level.WRONG, "channel lab halted"),
@@ -31,26 +31,26 @@ class OperationsAnswersTest {
     }
 
     @Test
-    void tellsOfAChannelWhoseLargestBlocksNeedALargerHeap() throws IOException {
+    void tellsOfAChannelWhoseLargestBlocksNeedALargerHeap() {
         String network = """
                 {"channels":[{"name":"small","heap_need":""},{"name":"lab","heap_need":"needs -Xmx512m"}]}
                 """;
 
-        assertThat(new OperationsAnswers("{}", "", network).findings())
+        assertThat(new OperationsAnswers("{}", "", network).findings(Set.of()))
                 .extracting(Finding::level, Finding::what)
                 .containsExactly(
                         tuple(Finding.Level.NOTE, "channel lab would halt at its largest blocks: needs -Xmx512m"));
     }
 
     @Test
-    void tellsOfPrivateDataThatHasBeenMissingForTenMinutes() throws IOException {
+    void tellsOfPrivateDataThatHasBeenMissingForTenMinutes() {
         String network = """
     {"channels":[{"name":"lab","missing_private_data":[
     {"chaincode":"basic","collection":"fresh","sets":1,"age_seconds":599},
     {"chaincode":"basic","collection":"ours","sets":3,"age_seconds":660,"oldest_block":7,"asked":"a:1: no data"}]}]}
     """;
 
-        assertThat(new OperationsAnswers("{}", "", network).findings())
+        assertThat(new OperationsAnswers("{}", "", network).findings(Set.of()))
                 .extracting(Finding::level, Finding::what)
                 .containsExactly(
                         tuple(
@@ -59,8 +59,8 @@ class OperationsAnswersTest {
     }
 
     @Test
-    void saysNothingOfAPeerThatIsWell() throws IOException {
-        assertThat(new OperationsAnswers("{\"status\":\"OK\"}", "", "").findings())
+    void saysNothingOfAPeerThatIsWell() {
+        assertThat(new OperationsAnswers("{\"status\":\"OK\"}", "", "404 page not found").findings(Set.of()))
                 .isEmpty();
     }
 }
