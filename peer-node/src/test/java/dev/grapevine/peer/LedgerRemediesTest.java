@@ -10,14 +10,18 @@ import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.peer.config.CoreYaml;
+import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.PruneRequest;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.VerifyRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AutoClose;
@@ -232,6 +236,68 @@ class LedgerRemediesTest {
                 assertThat(ledger(peer).first()).isEqualTo(26);
             });
             assertThat(archive.resolve("lab/0.block")).exists();
+        }
+    }
+
+    @Test
+    void aPruningWithoutAnArchiveOfItsOwnUsesTheConfiguredOne() throws IOException {
+        Path archive = recorded.data().resolveSibling("archive");
+        recorded.set("ledger.retention.archiveDir", archive);
+        PruneRequest.Builder request =
+                PruneRequest.newBuilder().setChannel(LAB.name()).setKeep(30).setArchive(archive + "2");
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThatThrownBy(peer.admin().prune(request.build(), Progress.NONE)::join)
+                    .hasMessageEndingWith("omit --archive");
+
+            peer.admin().prune(request.clearArchive().build(), Progress.NONE).join();
+
+            assertThat(archive.resolve("lab/0.block")).exists();
+        }
+    }
+
+    @Test
+    void aRepairWithAnotherOrganisationsSettingsIsRepeatedWithThePeersOwn() throws Exception {
+        Files.delete(FileDamage.kindsIn(recorded.file(LedgerFile.DATABASE))
+                .get("state")
+                .get(0));
+        PeerConfiguration foreign = CoreYaml.readAsFabric(
+                Files.writeString(
+                        recorded.data().resolveSibling("core.yaml"),
+                        "peer: {localMspId: SampleOrg, fileSystemPath: data, address: '127.0.0.1:7051', mspConfigPath: crypto}"),
+                Map.of());
+        assertThatThrownBy(() -> StoppedPeer.change(foreign, StoppedPeer::rebuildDatabases))
+                .hasMessageContaining("run the command with the peer's own settings");
+
+        recorded.change(StoppedPeer::rebuildDatabases);
+
+        try (GossipPeer peer = recorded.start()) {
+            awaitRecovery(peer, 31);
+            assertThat(ledger(peer).privateData().orElseThrow().missingCounts()).isEmpty();
+        }
+    }
+
+    @Test
+    void aSnapshotRequestWhoseBlockHasPassedIsReplacedByANewOne() throws IOException {
+        Files.createDirectories(recorded.file(LedgerFile.SNAPSHOT_REQUESTS).resolve("20"));
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(peer.admin().pendingSnapshots(LAB).join()).isEmpty();
+
+            assertThat(peer.admin().snapshot(LAB).join()).isNotEmptyDirectory().hasFileName("30");
+        }
+    }
+
+    @Test
+    void aPeerWhoseShadowCannotBeAdoptedTakesOverWithoutIt() throws IOException {
+        PrivateFiles.deleteTree(recorded.data().resolve("ledgers"));
+        recorded.set("ledger.takeover.shadowDir", recorded.data().resolveSibling("absent"));
+        assertThatThrownBy(recorded::start).hasMessageContaining("unset ledger.takeover.shadowDir");
+
+        recorded.unset("ledger.takeover.shadowDir");
+
+        try (GossipPeer peer = recorded.start()) {
+            awaitRecovery(peer, 31);
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.grapevine.cli.Grapevine;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
+import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
@@ -22,9 +23,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -153,17 +158,25 @@ class PeerScriptTest {
     }
 
     @Test
-    void doesNotStartWithAnUnusableTemporaryDirectory() throws Exception {
+    void startsOnlyOnceTmpdirNamesAUsableDirectory() throws Throwable {
         PrivateFiles.deleteTree(prepareGoPeer(Ports.free()));
+        installLauncher();
         Path absent = folder.resolve("absent");
+        Map<String, String> environment = new HashMap<>(Map.of(
+                "FABRIC_CFG_PATH",
+                folder.toString(),
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "JAVA_TOOL_OPTIONS",
+                "-Djava.io.tmpdir=" + absent,
+                "TMPDIR",
+                ""));
 
-        Process process = start(
-                Map.of("FABRIC_CFG_PATH", folder.toString(), "JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + absent),
-                "node",
-                "start");
-
-        assertThat(process.waitFor()).isEqualTo(1);
+        assertThat(start(environment, "node", "start").waitFor()).isEqualTo(1);
         assertThat(output()).contains("Error: the peer cannot start", "temporary directory " + absent, "set TMPDIR");
+
+        environment.put("TMPDIR", folder.toString());
+        awaitOutput(start(environment, "node", "start"), "Started peer with ID=[peer0]", () -> {});
     }
 
     /** The builder sends the signal, since no other process learns of a launch as early. */
@@ -227,18 +240,32 @@ class PeerScriptTest {
         }
     }
 
-    /** Leaves out the tests' second logging provider, of which SLF4J would warn in plain text. */
-    private static String classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(":", -1))
-                .filter(entry -> !entry.contains("slf4j-nop"))
-                .collect(Collectors.joining(":"));
+    /** Replaces the command with the real launch script, and a jar that refers to this JVM's classes. */
+    private void installLauncher() throws IOException {
+        Files.copy(
+                Path.of("../config/launch"),
+                folder.resolve("opt/grapevine"),
+                StandardCopyOption.REPLACE_EXISTING,
+                StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(folder.resolve("opt/node.options"), "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        Files.createDirectory(folder.resolve("opt/classes.jsa.tried"));
+        Manifest manifest = new Manifest();
+        Attributes attributes = manifest.getMainAttributes();
+        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        attributes.put(Attributes.Name.MAIN_CLASS, Grapevine.class.getName());
+        attributes.put(
+                Attributes.Name.CLASS_PATH,
+                Stream.of(ChildJvm.classPath().split(":", -1))
+                        .map(entry -> Path.of(entry).toUri().toString())
+                        .collect(Collectors.joining(" ")));
+        new JarOutputStream(Files.newOutputStream(folder.resolve("opt/grapevine.jar")), manifest).close();
     }
 
     private Path prepareGoPeer(int operations) throws IOException {
         script(
                 "opt/grapevine",
                 "exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -cp '%s' %s \"$@\""
-                        .formatted(System.getProperty("java.home"), classPath(), Grapevine.class.getName()));
+                        .formatted(System.getProperty("java.home"), ChildJvm.classPath(), Grapevine.class.getName()));
         RecordedNetwork.unpack("go-peer/crypto.zip", folder);
         RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
         Files.writeString(folder.resolve("core.yaml"), """

@@ -22,6 +22,9 @@ final class FileDescriptors {
     /** Connections and everything else have the rest of the process's handles. */
     private static final int SHARE = 2;
 
+    /** Backups, snapshots and repairs open copies of a database. An error recommends room for so many. */
+    private static final int TEMPORARY = 4;
+
     private static final FileDescriptors OF_PROCESS = new FileDescriptors(limitOfProcess() / SHARE);
 
     private final long limit;
@@ -50,10 +53,12 @@ final class FileDescriptors {
     void claim() {
         int open = databases.getAndUpdate(count -> isEnoughFor(count + 1) ? count + 1 : count);
         if (!isEnoughFor(open + 1)) {
+            int each = SHARE * (LASTING + FEWEST_TABLES);
             throw new LedgerException(
                     "this process has too few file descriptors for more than " + open
                             + " ledgers; raise its limit (ulimit -n, or LimitNOFILE with systemd) to "
-                            + SHARE * (LASTING + FEWEST_TABLES) + " for each channel",
+                            + each + " for each channel, plus " + TEMPORARY * each
+                            + " for backups, snapshots and repairs",
                     null);
         }
     }

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
@@ -20,6 +21,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.time.EventLoop;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -204,6 +206,22 @@ class BackupTest {
         assertThat(verify(backup.manifest()).height()).isEqualTo(6);
         assertThat(BackupDirectory.children(data.resolve("ledgers")))
                 .containsExactly(data.resolve("ledgers/" + CHANNEL));
+    }
+
+    @Test
+    void aBackupDuringWhichAFileHasChangedIsRepeated() throws IOException {
+        File file = data.resolve(PACKAGE).toFile();
+        Progress changing = status -> {
+            if (status.contains("packages") && file.length() < 10) {
+                assertThatCode(() -> Files.writeString(file.toPath(), "another package"))
+                        .doesNotThrowAnyException();
+            }
+        };
+
+        assertThatThrownBy(() -> backUp(Optional.empty(), changing))
+                .hasMessage(PACKAGE + " has changed during the backup; try again");
+
+        assertThat(restore(backUp().manifest()).resolve(PACKAGE)).hasContent("another package");
     }
 
     @Test

@@ -1,0 +1,290 @@
+package dev.grapevine.cli.node;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static dev.grapevine.cli.node.RecordedPeer.LAB;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.grapevine.cli.CommandRun;
+import dev.grapevine.cli.Grapevine;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.PeerBackup;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.takeover.PrivateDataTakeover;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.ChildJvm;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.time.EventLoop;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** Brings about the problems that a peer has with its disk, its user and its limits, and follows the remedies that it names. */
+@Tag("system")
+@EnabledOnOs(OS.LINUX)
+class HostRemediesTest {
+    private static final int CHANNELS = 16;
+
+    @AutoClose
+    private final NodeResources resources = NodeResources.create(1, 2);
+
+    private final RecordedPeer recorded;
+
+    HostRemediesTest(@TempDir Path directory) throws IOException {
+        recorded = RecordedPeer.unpack(directory);
+    }
+
+    private static boolean succeeds(List<String> wrapper, String... command) throws InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(
+                Stream.concat(wrapper.stream(), Stream.of(command)).toList());
+        try {
+            return builder.redirectErrorStream(true)
+                            .redirectOutput(Redirect.DISCARD)
+                            .start()
+                            .waitFor()
+                    == 0;
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    private static void assertSucceeded(ChildJvm run) {
+        assertThat(run.exitCode()).as(run.output()).isZero();
+    }
+
+    @Test
+    void aPeerWhoseDiskIsFullIsStoppedAndBackedUp() throws Exception {
+        // The shell's working directory remains the original one, which the new file system hides.
+        List<String> onSmallDisk = List.of(
+                "unshare",
+                "--map-root-user",
+                "--mount",
+                "sh",
+                "-c",
+                "(cd \"$0\" && mount -t tmpfs -o size=64m tmpfs \"$0\" && cp -R . \"$0/\"; ) && exec \"$@\"",
+                recorded.data().toString());
+        assumeTrue(succeeds(onSmallDisk, "true"), "this user may not mount a file system");
+
+        assertSucceeded(
+                ChildJvm.run(onSmallDisk, FullDisk.class, recorded.directory().toString()));
+
+        String backups = recorded.directory().resolve("vault").toString();
+        assertThat(CommandRun.of("ledger", "backup", "verify", backups).out()).contains("lab: height 31,");
+    }
+
+    /** Runs a peer whose data directory is a small file system. */
+    static final class FullDisk {
+        private FullDisk() {}
+
+        public static void main(String[] arguments) throws IOException {
+            RecordedPeer recorded = new RecordedPeer(Path.of(arguments[0]));
+            try (NodeResources resources = NodeResources.create(1, 2);
+                    GossipPeer peer = recorded.start(resources)) {
+                fill(recorded.data());
+                assertThat(recorded.call("ledger", "backup").err())
+                        .contains("No space left", "A backup with --stopped");
+            }
+            fill(recorded.data());
+
+            CommandRun backup = CommandRun.of("ledger", "backup", "--stopped", "--config=" + recorded.coreYaml());
+
+            assertThat(backup.exitCode()).as(backup.err()).isZero();
+        }
+
+        private static void fill(Path disk) throws IOException {
+            assertThat(Files.getFileStore(disk).getTotalSpace()).isEqualTo(64L << 20);
+            try (OutputStream file = Files.newOutputStream(
+                    disk.resolve("filler"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                assertThatThrownBy(() -> file.write(new byte[65 << 20])).isInstanceOf(IOException.class);
+            }
+            assertThat(Files.getFileStore(disk).getUsableSpace()).isZero();
+        }
+    }
+
+    @Test
+    void aRunningPeerIsBackedUpWithoutTheOptionStopped() throws IOException {
+        try (GossipPeer peer = recorded.start(resources)) {
+            assertThat(CommandRun.of("ledger", "backup", "--stopped", "--config=" + recorded.coreYaml())
+                            .err())
+                    .contains("leave out --stopped");
+
+            assertThat(recorded.call("ledger", "backup", "--json")
+                            .json()
+                            .at("/heights/lab")
+                            .asLong())
+                    .isEqualTo(31);
+        }
+    }
+
+    /** The user may read every file, because the class path can be in root's home directory. */
+    private static List<String> asUser(int id) {
+        return List.of(
+                "setpriv",
+                "--reuid=" + id,
+                "--regid=" + id,
+                "--clear-groups",
+                "--securebits=+no_setuid_fixup",
+                "--inh-caps=+dac_read_search",
+                "--ambient-caps=+dac_read_search");
+    }
+
+    private ChildJvm handBackAs(int user) throws Exception {
+        return ChildJvm.run(asUser(user), Grapevine.class, "ledger", "hand-back", "--config=" + recorded.coreYaml());
+    }
+
+    private void giveTo(int user, Path directory) throws InterruptedException {
+        assertThat(succeeds(List.of(), "chown", "-R", user + ":" + user, directory.toString()))
+                .isTrue();
+    }
+
+    @Test
+    void theLedgersGetTheRightOwnerAndAHandBackRunsAsTheGoPeersUser() throws Exception {
+        assumeTrue(succeeds(asUser(12345), "true"), "only root can act as another user");
+        recorded.start(resources).close();
+        endorsePrivateData();
+        Path ledgers = recorded.data().resolve("ledgers");
+        giveTo(12345, recorded.data());
+        giveTo(12347, ledgers);
+        assertThat(succeeds(
+                        List.of(), "chmod", "-R", "a+rwX", recorded.directory().toString()))
+                .isTrue();
+
+        ChildJvm refused = handBackAs(12346);
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.output())
+                .contains("Other users may be able to read the ledgers")
+                .contains("cannot create a file of 12345:12345", "run the command as that user");
+
+        giveTo(12345, ledgers);
+        ChildJvm repeated = handBackAs(12345);
+
+        assertSucceeded(repeated);
+        assertThat(repeated.output())
+                .containsPattern("lab: .* [1-9]\\d* uncommitted")
+                .doesNotContain("Other users");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(ledgers)))
+                .isEqualTo("rwx------");
+    }
+
+    private void endorsePrivateData() throws IOException {
+        ValidationSettings settings = new ValidationSettings(
+                StateDatabase.LEVELDB,
+                SignatureProvider.fastest(),
+                Runnable::run,
+                new PrivateDataSettings(new MspId("Org1MSP"), 1000));
+        KVRWSet writes = KVRWSet.newBuilder()
+                .addWrites(KVWrite.newBuilder().setKey("key").setValue(copyFromUtf8("value")))
+                .build();
+        Space collection = new Space(copyFromUtf8("basic"), copyFromUtf8("prices"));
+        try (EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
+                LedgerDirectory ledgers = LedgerDirectory.open(recorded.data().resolve("ledgers"), Meters.NONE);
+                RocksLedger ledger = ledgers.open(LAB, loop, settings)) {
+            CompletableFuture<Boolean> kept = new CompletableFuture<>();
+            ledger.privateData()
+                    .orElseThrow()
+                    .keepEndorsed(
+                            new PrivateWriteSet(
+                                    copyFromUtf8("new"), collection, writes.toByteString(), 31, Optional.empty()),
+                            (verdict, failure) -> kept.complete(verdict != null && verdict.isAccepted()));
+            assertThat(kept.join()).isTrue();
+        }
+    }
+
+    @Test
+    void aLimitOfFileDescriptorsIsRaisedAsFarAsTheErrorSays() throws Exception {
+        assumeTrue(succeeds(List.of("prlimit", "--nofile=1024"), "true"), "prlimit is missing");
+        ChildJvm refused = openChannelsWithin(320);
+        Matcher remedy = Pattern.compile("raise its limit \\(ulimit -n.*\\) to (\\d+) for each channel, plus (\\d+)")
+                .matcher(refused.output());
+        assertThat(remedy.find()).as(refused.output()).isTrue();
+
+        assertSucceeded(
+                openChannelsWithin(CHANNELS * Integer.parseInt(remedy.group(1)) + Integer.parseInt(remedy.group(2))));
+    }
+
+    private ChildJvm openChannelsWithin(int limit) throws Exception {
+        Path directory = recorded.directory().resolve("limit" + limit);
+        return ChildJvm.run(List.of("prlimit", "--nofile=" + limit), ManyChannels.class, directory.toString());
+    }
+
+    /** Keeps many databases open, and makes a backup, whose check opens one more. */
+    static final class ManyChannels {
+        private ManyChannels() {}
+
+        public static void main(String[] arguments) throws IOException {
+            Path data = Path.of(arguments[0], "data");
+            try (LedgerDirectory ledgers = LedgerDirectory.open(data.resolve("ledgers"), Meters.NONE)) {
+                for (int number = 0; number < CHANNELS; number++) {
+                    ChannelId channel = new ChannelId("channel" + number);
+                    ledgers.create(channel, RecordedChain.blocks().get(0).toByteString());
+                    assertThat(ledgers.openStore(channel).height()).isOne();
+                }
+                new PeerBackup(data, ledgers, new BackupDirectory(data.resolveSibling("backups")), 1)
+                        .ofStopped(Optional.of(new ChannelId("channel0")), Progress.NONE);
+            }
+        }
+    }
+
+    /** The chaincode approvals are private data that only the Go peer has. */
+    @Test
+    void aFailedImportOfPrivateDataIsRepeatedAtTheNextStart() throws IOException {
+        Path store = recorded.data().resolve("ledgersData/pvtdataStore");
+        Path unreadable = Files.createDirectory(store.resolve("999999.log"));
+        Logger logger = (Logger) LoggerFactory.getLogger(PrivateDataTakeover.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.addAppender(log);
+        try (GossipPeer peer = recorded.start(resources)) {
+            assertThat(peer.admin().missingPrivateData(LAB, 1).join().getCollectionsList())
+                    .isNotEmpty();
+        } finally {
+            logger.detachAppender(log);
+        }
+        assertThat(log.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line ->
+                        line.matches("Private data takeover failed: channel=lab .* the next start tries again.*"));
+
+        Files.delete(unreadable);
+
+        try (GossipPeer peer = recorded.start(resources)) {
+            assertThat(peer.admin().missingPrivateData(LAB, 1).join().getCollectionsList())
+                    .isEmpty();
+        }
+    }
+}
