@@ -1,11 +1,17 @@
 package dev.grapevine.cli.node;
 
+import com.google.protobuf.TextFormat;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.takeover.HandBack;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
+import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,8 +28,9 @@ import picocli.CommandLine.Spec;
         name = "hand-back",
         description = {
             "Give a replaced Go peer the private data that this stopped peer has stored since the takeover.",
-            "Run it before you start the Go peer again. It only adds to the Go peer's transient store, and can be killed and"
-                    + " repeated. The exit code is 1 if a current private value or a whole channel could not be handed back."
+            "Run it before you start the Go peer again. It only adds files to the Go peer's databases, and can be killed and"
+                    + " repeated. It then lists the private keys that the Go peer will have wrong. The exit code is 1 if there"
+                    + " is such a key, or if a channel could not be handed back and checked."
         },
         mixinStandardHelpOptions = true)
 public final class HandBackCommand implements Callable<Integer> {
@@ -36,62 +43,118 @@ public final class HandBackCommand implements Callable<Integer> {
             description = "The peer's core.yaml; by default the one in FABRIC_CFG_PATH or the current directory.")
     private @Nullable Path file;
 
-    private long valuesLeft;
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Number of wrong keys to list for each channel (${DEFAULT-VALUE}).")
+    private long limit;
+
+    @Option(names = "--show-keys", description = "List the private keys themselves, and not only their hashes.")
+    private boolean showsKeys;
+
+    private long wrongKeys;
     private boolean hasFailed;
 
     @Override
     public Integer call() {
+        if (limit < 0) {
+            throw new WrongUsage("--limit must not be negative");
+        }
         try {
-            StoppedPeer.change(
-                    NodeCommand.read(NodeCommand.coreYaml(file), System.getenv(), CoreYaml::readAsFabric), peer -> {
-                        HandBack handBack = peer.handBack();
-                        handBack.channels().forEach(channel -> run(handBack, channel));
-                    });
+            PeerConfiguration configuration =
+                    NodeCommand.read(NodeCommand.coreYaml(file), System.getenv(), CoreYaml::readAsFabric);
+            StoppedPeer.change(configuration, peer -> {
+                HandBack handBack = peer.handBack();
+                handBack.channels()
+                        .forEach(channel ->
+                                run(handBack, channel, configuration.node().localMspId()));
+            });
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             throw new CommandFailure(Printable.reason(e));
         }
-        if (valuesLeft > 0) {
+        if (wrongKeys > 0) {
             print(
-                    "Current private values that were not handed back: " + valuesLeft
-                            + ". The Go peer can get them only from"
-                            + " another member. If none has them, start this peer, write the keys again, and repeat this command.");
+                    "The Go peer can correct these keys only with write sets from another member. If no member has them, start"
+                            + " this peer, write or delete the keys again, and repeat this command.");
         }
-        return (hasFailed || valuesLeft > 0) ? 1 : 0;
+        return (hasFailed || wrongKeys > 0) ? 1 : 0;
     }
 
-    private void run(HandBack handBack, ChannelId channel) {
+    private void run(HandBack handBack, ChannelId channel, MspId organisation) {
+        ChannelReport report = new ChannelReport(channel);
         try {
-            report(channel, handBack.run(channel, omission -> report(channel, omission)));
+            handBack.run(channel, organisation, report);
         } catch (IOException | LedgerException e) {
             hasFailed = true;
-            spec.commandLine().getErr().println(channel + ": nothing was handed back: " + Printable.reason(e));
+            String failure = report.isHandedBack ? "the result could not be checked" : "the hand-back failed";
+            spec.commandLine().getErr().println(channel + ": " + failure + ": " + Printable.reason(e));
         }
     }
 
-    private void report(ChannelId channel, HandBack.Omission omission) {
-        valuesLeft += omission.currentValues();
-        String reason = switch (omission.obstacle()) {
-            case PARTLY_PURGED -> "some of its keys are purged";
-            case ALREADY_COMMITTED -> "the Go peer has committed its block without it";
-            case NO_BLOCK -> "its block lies before a snapshot or was rolled back";
+    private final class ChannelReport implements HandBack.Report {
+        private final ChannelId channel;
+        private boolean isHandedBack;
+        private long wrong;
+
+        ChannelReport(ChannelId channel) {
+            this.channel = channel;
+        }
+
+        @Override
+        public void handedBack(HandBack.Summary summary) {
+            isHandedBack = true;
+            print(channel + ": write sets handed back from block " + summary.goHeight() + " on: " + summary.committed()
+                    + " committed, " + summary.uncommitted() + " uncommitted, " + summary.repeated()
+                    + " by an earlier run");
+            if (summary.purged() + summary.missing() > 0) {
+                print(channel + ": write sets for which the Go peer may wait in vain: " + summary.purged() + " purged, "
+                        + summary.missing() + " missing on this peer too");
+            }
+        }
+
+        @Override
+        public void wrong(HandBack.WrongKey key) {
+            wrongKeys++;
+            if (++wrong <= limit) {
+                print(channel + ": " + describe(key));
+            }
+        }
+
+        @Override
+        public void checked(long removals) {
+            if (removals > 0) {
+                print(channel + ": deleted or outdated values that the Go peer will remove without their write sets: "
+                        + removals);
+            }
+            print(channel + ": private keys that the Go peer will have wrong: " + wrong
+                    + (wrong > limit ? "; --limit " + wrong + " lists them all" : ""));
+        }
+    }
+
+    private String describe(HandBack.WrongKey wrong) {
+        String difference = switch (wrong.difference()) {
+            case UNREADABLE -> "will be unreadable";
+            case OUTDATED -> "will have an outdated value";
+            case NOT_DELETED -> "will not be deleted";
         };
-        print(channel + ": the write set of transaction " + omission.set().place() + " in "
-                + omission.set().collection() + " was not handed back, because " + reason + " (current values: "
-                + omission.currentValues() + ")");
-    }
-
-    private void report(ChannelId channel, HandBack.Summary summary) {
-        print(channel + ": write sets handed back from block " + summary.goHeight() + " on: " + summary.committed()
-                + " committed, " + summary.uncommitted() + " uncommitted, " + summary.repeated()
-                + " by an earlier run");
-        if (summary.unchecked() > 0) {
-            print(channel + ": write sets of pruned blocks, which the Go peer ignores if one of their keys is purged: "
-                    + summary.unchecked());
-        }
-        if (summary.purged() + summary.missing() > 0) {
-            print(channel + ": write sets for which the Go peer may wait in vain: " + summary.purged() + " purged, "
-                    + summary.missing() + " missing on this peer too");
-        }
+        String obstacle = switch (wrong.obstacle()) {
+            case PARTLY_PURGED -> "has lost keys to a purge";
+            case ALREADY_COMMITTED -> "was missing when the Go peer committed its block";
+            case NO_BLOCK -> "depends on a block that this peer does not have";
+            case EXPIRED -> "has expired";
+            case MISSING -> "is missing on this peer too";
+            case NOT_A_MEMBER -> "is older than the organisation's membership";
+            case PRUNED -> "may have lost keys to a purge, which its pruned block cannot show";
+            case NOT_WRITTEN -> "is not in the Go peer's transient store";
+        };
+        Space collection = wrong.set().collection();
+        return Printable.of(collection.namespace().toStringUtf8() + "/"
+                        + collection.collection().toStringUtf8())
+                + " keyHash=" + Hex.of(wrong.keyHash())
+                + (showsKeys && !wrong.key().isEmpty() ? " key=\"" + TextFormat.escapeBytes(wrong.key()) + "\"" : "")
+                + " " + (wrong.obstacle() == HandBack.Obstacle.PRUNED ? "may be wrong" : difference)
+                + ", because the write set of transaction " + wrong.set().place() + " " + obstacle;
     }
 
     private void print(String line) {

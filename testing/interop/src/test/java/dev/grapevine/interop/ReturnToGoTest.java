@@ -14,6 +14,7 @@ import dev.grapevine.interop.lab.RawBroadcast;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.hyperledger.fabric.client.Transaction;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
@@ -59,6 +60,52 @@ class ReturnToGoTest {
 
             node.start();
             assertHasAll(chaincode, peer);
+        }
+    }
+
+    /** A purge trims the write set that has deleted two other keys, so the Go peer cannot be given that write set. */
+    @Test
+    void aKeyThatWasDeletedTogetherWithAPurgedOneStaysDeleted() throws Exception {
+        Map<String, String> noWait = Map.of("CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD", "0s");
+        try (FabricNetwork network = FabricNetwork.start("hand-back-deletion", noWait);
+                SampleChaincode chaincode = SampleChaincode.install(network, network.goPeers())) {
+            GoPeer peer = network.peer0OfOrg2();
+            chaincode.defineWithCollections(NAME, 1, network.peer0().address(), COLLECTIONS);
+            keep(chaincode, peer, "purged");
+            keep(chaincode, peer, "written-on-go");
+            GrapevineNode node = network.takeOver(peer);
+            assertHasAll(chaincode, peer);
+            keep(chaincode, peer, "written-on-grapevine");
+            List<String> deleted = List.copyOf(keys);
+            submit(peer, "forget", deleted);
+            submit(peer, "purge", List.of("shared"));
+            keys.clear();
+            keep(chaincode, peer, "last");
+            node.stop();
+
+            assertThat(node.command("ledger", "hand-back"))
+                    .contains("will remove without their write sets: 2", "will have wrong: 0");
+            peer.start();
+
+            assertHasAll(chaincode, peer);
+            // A value without its hash would fail the read with another message.
+            for (String key : deleted) {
+                assertThat(chaincode.recall(NAME, key, peer).errors()).contains("there is no " + key);
+            }
+        }
+    }
+
+    private void submit(GoPeer address, String function, List<String> arguments) throws Exception {
+        try (GatewayConnection client = GatewayConnection.open(address, "User1")) {
+            client.network()
+                    .getContract(NAME)
+                    .newProposal(function)
+                    .addArguments(arguments.toArray(String[]::new))
+                    .putTransient("key", "purged")
+                    .setEndorsingOrganizations("Org2MSP")
+                    .build()
+                    .endorse()
+                    .submit();
         }
     }
 

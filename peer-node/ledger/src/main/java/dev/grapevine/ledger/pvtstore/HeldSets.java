@@ -17,7 +17,6 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.CollectionsKey;
 import dev.grapevine.proto.ChannelId;
@@ -25,19 +24,17 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Sha256;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.CollectionConfig;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Reads the private write sets of a stopped peer's channel. Expired write sets and purged keys are never among them. */
@@ -48,19 +45,7 @@ public final class HeldSets {
     private final Map<Space, Optional<StaticCollectionConfig>> definitions = new HashMap<>();
 
     private long loadedBlock = -1;
-    private final Map<SetId, HashedSet> hashesOfLoadedBlock = new HashMap<>();
-
-    /** Takes the write sets of committed transactions. */
-    public interface Reader {
-        /** The write set is filed under its block. It has the hash that the block states, unless the block is pruned. */
-        void complete(PrivateWriteSet set, boolean isPruned);
-
-        /** A purge has removed some or all keys, so the write set no longer has the hash that the block states. */
-        void trimmed(SetId set);
-
-        /** The transaction is unknown, because its block lies before a snapshot or was removed by a rollback. */
-        void withoutTransaction(SetId set);
-    }
+    private Map<SetId, HashedSet> hashesOfLoadedBlock = Map.of();
 
     public HeldSets(ChannelId channel, BlockStore chain) {
         this.chain = chain;
@@ -68,27 +53,40 @@ public final class HeldSets {
         this.pushed = new TransientStore(channel, chain, Meters.NONE);
     }
 
-    /** Reads the stored write sets of the blocks from {@code first} on. */
-    public void readCommitted(long first, Reader reader) {
-        Set<Height> pruned = new HashSet<>();
-        forEachFrom(Table.PRIVATE_SETS, first, (id, row) -> {
-            HashedSet hashed = hashes(id);
-            ByteString writes = UnsafeByteOperations.unsafeWrap(row);
-            if (writes.isEmpty()) {
-                reader.trimmed(id);
-            } else if (id.block() < chain.base().height()) {
-                pruned.add(id.place());
-            } else if (hashed == null || isReplaced(id.block())) {
-                reader.withoutTransaction(id);
-            } else if (Sha256.of(writes).equals(hashed.hashes().privateHash())) {
-                reader.complete(filed(hashed.id(), id.collection(), writes, id.block()), false);
-            } else {
-                reader.trimmed(id);
+    /**
+     * Reads the stored write sets of the blocks from {@code first} on, each filed under its block. Write sets that a purge has trimmed are left
+     * out, and their number is returned. A pruned block no longer has the hash that would show this.
+     */
+    public long readCommitted(long first, Consumer<PrivateWriteSet> reader) {
+        AtomicLong trimmed = new AtomicLong();
+        AtomicBoolean isAnyPruned = new AtomicBoolean();
+        forEachFrom(Table.PRIVATE_SETS, first, id -> {
+            if (id.block() < chain.base().height()) {
+                isAnyPruned.set(true);
+                return;
             }
+            ByteString writes = stored(id).orElseThrow();
+            transaction(id).ifPresent(hashed -> {
+                if (isComplete(writes, hashed)) {
+                    reader.accept(filed(hashed.id(), id.collection(), writes, id.block()));
+                } else {
+                    trimmed.incrementAndGet();
+                }
+            });
         });
-        if (!pruned.isEmpty()) {
-            readPruned(pruned, reader);
+        if (isAnyPruned.get()) {
+            readPruned(first, reader);
         }
+        return trimmed.get();
+    }
+
+    static boolean isComplete(ByteString writes, HashedSet hashed) {
+        return Sha256.of(writes).equals(hashed.hashes().privateHash());
+    }
+
+    /** What the block says about a stored write set; empty if the block is not here. */
+    Optional<HashedSet> transaction(SetId id) {
+        return Optional.ofNullable(hashedSets(id.block()).get(id)).filter(hashed -> !isReplaced(id.block()));
     }
 
     /** The private data of a block that a rollback has removed stays until the state reaches that number again. */
@@ -99,49 +97,48 @@ public final class HeldSets {
     }
 
     /** The index of transaction IDs outlasts a pruning, and is searched once for all positions. */
-    private void readPruned(Set<Height> places, Reader reader) {
-        chain.run(open -> TableRows.each(open, Table.IDS, new byte[0], (key, position) -> {
+    private void readPruned(long first, Consumer<PrivateWriteSet> reader) {
+        chain.run(open -> TableRows.each(open, Table.IDS, new byte[0], (transaction, position) -> {
             ByteBuffer numbers = ByteBuffer.wrap(position);
             Height place = position.length == 0 ? null : new Height(numbers.getLong(), numbers.getInt());
-            if (place != null && places.remove(place)) {
-                forEachAt(
-                        place,
-                        (id, writes) -> reader.complete(
-                                filed(Keys.transactionId(key), id.collection(), writes, id.block()), true));
+            if (place != null
+                    && place.block() >= first
+                    && place.block() < chain.base().height()) {
+                TableRows.each(open, Table.PRIVATE_SETS, PrivateRows.place(place), (key, row) -> {
+                    if (row.length > 0) {
+                        reader.accept(filed(
+                                Keys.transactionId(transaction),
+                                PrivateRows.set(key).collection(),
+                                UnsafeByteOperations.unsafeWrap(row),
+                                place.block()));
+                    }
+                });
             }
         }));
-        places.stream().sorted().forEach(place -> forEachAt(place, (id, writes) -> reader.withoutTransaction(id)));
     }
 
-    private void forEachAt(Height place, BiConsumer<SetId, ByteString> visitor) {
-        chain.run(open -> TableRows.each(open, Table.PRIVATE_SETS, PrivateRows.place(place), (key, row) -> {
-            if (row.length > 0) {
-                visitor.accept(PrivateRows.set(key), UnsafeByteOperations.unsafeWrap(row));
-            }
-        }));
-    }
-
-    private void forEachFrom(Table table, long first, BiConsumer<SetId, byte[]> visitor) {
+    void forEachFrom(Table table, long first, Consumer<SetId> visitor) {
         chain.run(open -> {
             try (RocksIterator rows = open.db().newIterator(open.of(table))) {
                 for (rows.seek(Keys.number(first)); rows.isValid(); rows.next()) {
-                    visitor.accept(PrivateRows.set(rows.key()), rows.value());
+                    visitor.accept(PrivateRows.set(rows.key()));
                 }
                 rows.status();
             }
         });
     }
 
-    private @Nullable HashedSet hashes(SetId id) {
-        if (loadedBlock != id.block()) {
-            loadedBlock = id.block();
-            hashesOfLoadedBlock.clear();
-            if (loadedBlock >= chain.base().height() && loadedBlock < chain.height()) {
-                HashedSet.of(chain.load(loadedBlock), index -> true)
-                        .forEach(set -> hashesOfLoadedBlock.put(set.in(loadedBlock), set));
+    /** The write sets that a block names; none if the block is not here. */
+    Map<SetId, HashedSet> hashedSets(long block) {
+        if (loadedBlock != block) {
+            loadedBlock = block;
+            hashesOfLoadedBlock = new HashMap<>();
+            if (block >= chain.base().height() && block < chain.height()) {
+                HashedSet.of(chain.load(block), index -> true)
+                        .forEach(set -> hashesOfLoadedBlock.put(set.in(block), set));
             }
         }
-        return hashesOfLoadedBlock.get(id);
+        return hashesOfLoadedBlock;
     }
 
     /** Reads the write sets in the transient store, except those with a key that was purged after their endorsement, and counts the latter. */
@@ -165,38 +162,12 @@ public final class HeldSets {
     /** The number of write sets of the blocks from {@code first} on that this peer lacks itself. */
     public long countMissing(long first) {
         AtomicLong count = new AtomicLong();
-        forEachFrom(Table.PRIVATE_MISSING, first, (id, note) -> count.incrementAndGet());
+        forEachFrom(Table.PRIVATE_MISSING, first, id -> count.incrementAndGet());
         return count.get();
     }
 
-    /** Whether a write set is stored and has any key left. */
-    public boolean has(SetId id) {
-        return !stored(id).bytes().isEmpty();
-    }
-
-    /** The number of values in a stored write set that no later transaction is known to have overwritten or deleted. */
-    public long countCurrentValues(SetId id) {
-        boolean isInState = id.block() < state.savepoint().height();
-        return stored(id).writes().stream()
-                .filter(write -> !write.value().isEmpty() && (!isInState || isCurrent(id, write)))
-                .count();
-    }
-
-    /** A later transaction that has changed only the key's metadata leaves the value current. */
-    private boolean isCurrent(SetId id, PrivateSet.Write write) {
-        StateEntry entry = state.get(id.collection(), write.keyHash());
-        return entry != null
-                && entry.value().equals(write.valueHash())
-                && (entry.version().equals(id.place())
-                        || stored(new SetId(entry.version(), id.collection())).writes().stream()
-                                .noneMatch(later -> later.keyHash().equals(write.keyHash())));
-    }
-
-    private PrivateSet stored(SetId id) {
-        return chain.get(Table.PRIVATE_SETS, PrivateRows.set(id))
-                .map(UnsafeByteOperations::unsafeWrap)
-                .flatMap(PrivateSet::read)
-                .orElse(PrivateSet.EMPTY);
+    Optional<ByteString> stored(SetId id) {
+        return chain.get(Table.PRIVATE_SETS, PrivateRows.set(id)).map(UnsafeByteOperations::unsafeWrap);
     }
 
     /** A write set from beyond our state gets no definition, because a block that we have yet to commit may have removed a member. */

@@ -16,10 +16,9 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
 import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
@@ -112,25 +111,64 @@ record GoPeerFolder(Path root) {
         return height;
     }
 
+    Path expirySchedule() {
+        return root.resolve("ledgersData/bookkeeper");
+    }
+
     /**
-     * The write sets that the Go peer is entitled to and has committed its blocks without, from both of its lists. A key has the complement of the
-     * block number without its leading bytes of ones, which it counts, then the chaincode, a zero and the collection. A value is a bit set of
-     * transactions: its length, then its words.
+     * Reads the write sets without which the Go peer has committed their blocks, from its two lists for members and its list for other
+     * collections. A key has the block number and the collection, in either order.
      */
-    SortedSet<SetId> missingSets(ChannelId channel) throws IOException {
-        SortedSet<SetId> sets = new TreeSet<>();
-        for (String prefix : List.of(channel + "\0\4", channel + "\0\10")) {
-            currentPrivateRows(prefix).forEach((row, bits) -> {
-                ByteString key = row.substring(prefix.length());
-                int end = 1 + Long.BYTES - key.byteAt(0);
-                long block = ~number(key.substring(1, end), -1);
-                ByteString chaincode = untilZero(key.substring(end));
-                Space collection = new Space(chaincode, key.substring(end + chaincode.size() + 1));
-                BitSet.valueOf(bits.substring(Long.BYTES).asReadOnlyByteBuffer().asLongBuffer()).stream()
-                        .forEach(transaction -> sets.add(new SetId(new Height(block, transaction), collection)));
-            });
+    void readMissingSets(ChannelId channel, ScratchRows scratch, Consumer<SetId> reader) throws IOException {
+        for (String list : List.of("\4", "\10", "\5")) {
+            LevelDbFiles.readCurrent(
+                    root.resolve("ledgersData/pvtdataStore"),
+                    ByteString.copyFromUtf8(channel + "\0" + list),
+                    scratch,
+                    UnaryOperator.identity(),
+                    (key, bits) -> {
+                        boolean isBlockFirst = !list.equals("\5");
+                        Space collection = collection(isBlockFirst ? key.substring(reversedSize(key)) : key);
+                        long block = reversed(isBlockFirst ? key : afterCollection(key));
+                        // The bit set of the transactions has its length before its words.
+                        BitSet.valueOf(bits.substring(Long.BYTES)
+                                        .asReadOnlyByteBuffer()
+                                        .asLongBuffer())
+                                .stream()
+                                .forEach(index -> reader.accept(new SetId(new Height(block, index), collection)));
+                    });
         }
-        return sets;
+    }
+
+    /** Reads the complement of a number, which is written without its leading bytes of ones and after their count. */
+    private static long reversed(ByteString bytes) {
+        return ~number(bytes.substring(1, reversedSize(bytes)), -1);
+    }
+
+    private static int reversedSize(ByteString bytes) {
+        return 1 + Long.BYTES - bytes.byteAt(0);
+    }
+
+    /** Reads a chaincode's name, a zero and a collection's name, which ends with another zero or with the key. */
+    private static Space collection(ByteString key) {
+        ByteString chaincode = untilZero(key);
+        return new Space(
+                chaincode, untilZero(key.substring(chaincode.size() + 1).concat(ByteString.copyFrom(new byte[1]))));
+    }
+
+    private static ByteString afterCollection(ByteString key) {
+        Space collection = collection(key);
+        return key.substring(
+                collection.namespace().size() + collection.collection().size() + 2);
+    }
+
+    /** Reads the transactions that have purged keys, each with the hash of a key. */
+    void readPurges(ChannelId channel, BiConsumer<SetId, ByteString> reader) throws IOException {
+        readRows(
+                "ledgersData/pvtdataStore",
+                channel + "\0e",
+                DamageHandler.FAIL,
+                (key, place) -> reader.accept(new SetId(Height.parse(place), collection(key)), afterCollection(key)));
     }
 
     private Map<ByteString, ByteString> currentPrivateRows(String prefix) throws IOException {

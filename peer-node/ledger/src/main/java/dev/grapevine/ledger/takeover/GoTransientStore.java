@@ -1,15 +1,18 @@
 package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 
@@ -17,14 +20,75 @@ import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigI
 final class GoTransientStore implements AutoCloseable {
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
+    private final Path database;
     private final ChannelId channel;
-    private final Set<ByteString> present;
+    private final ScratchRows scratch;
     private final AddedLog log;
 
-    GoTransientStore(Path database, ChannelId channel) throws IOException {
+    /** The write sets in the files, by the name of their content and their transaction. */
+    private ScratchRows.Table present;
+
+    private boolean isChanged;
+
+    GoTransientStore(Path database, ChannelId channel, ScratchRows scratch) throws IOException {
+        this.database = database;
         this.channel = channel;
-        this.present = LevelDbFiles.current(database, prefix('T')).keySet();
+        this.scratch = scratch;
+        this.present = readBack();
         this.log = new AddedLog(database);
+    }
+
+    /** Finds the write sets that a hand-back has added, and that still have the content which their keys name. */
+    private ScratchRows.Table readBack() throws IOException {
+        ScratchRows.Table found = scratch.table();
+        LevelDbFiles.readCurrent(database, prefix('P'), scratch, GoTransientStore::contentOf, (key, content) -> {
+            int end = key.toString(StandardCharsets.ISO_8859_1).indexOf(0);
+            ByteString name = key.substring(end + 1);
+            if (end > 0 && !content.isEmpty() && name.startsWith(content.concat(ZERO))) {
+                found.put(name.concat(key.substring(0, end)), ByteString.EMPTY);
+            }
+        });
+        return found;
+    }
+
+    private static ByteString contentOf(ByteString row) {
+        try {
+            TxPvtReadWriteSetWithConfigInfo entry = TxPvtReadWriteSetWithConfigInfo.parseFrom(row.substring(1));
+            return PrivateWriteSet.split(ByteString.EMPTY, entry).stream()
+                    .findFirst()
+                    .map(set -> content(set.collection(), Sha256.of(set.writes())))
+                    .orElse(ByteString.EMPTY);
+        } catch (InvalidProtocolBufferException e) {
+            // The Go peer cannot use such a row either.
+            return ByteString.EMPTY;
+        }
+    }
+
+    /** The Go peer tells a transaction's entries apart by random IDs. An ID that follows from the content makes a repetition add nothing. */
+    private static ByteString content(Space collection, ByteString hash) {
+        return ByteString.copyFromUtf8(
+                Hex.of(Sha256.of(collection.qualifiedName().concat(hash))));
+    }
+
+    /** The part of a key that follows the transaction's ID, for the write set with a hash that is filed under a height. */
+    static ByteString contentName(Space collection, ByteString hash, long height) {
+        return content(collection, hash).concat(ZERO).concat(number(height));
+    }
+
+    private static ByteString number(long height) {
+        ByteString position = Height.ofBlock(height).toBytes();
+        return position.substring(0, position.size() - 1);
+    }
+
+    /** Whether the files have a write set. An empty ID stands for any transaction. */
+    boolean has(ByteString contentName, ByteString transaction) {
+        AtomicBoolean isFound = new AtomicBoolean();
+        present.forEach(contentName.concat(transaction), (rest, nothing) -> {
+            if (transaction.isEmpty() || rest.isEmpty()) {
+                isFound.set(true);
+            }
+        });
+        return isFound.get();
     }
 
     /** The Go peer splits its keys at zeros. No valid transaction has one in its ID. */
@@ -39,16 +103,14 @@ final class GoTransientStore implements AutoCloseable {
      * @return false if an earlier run has added it
      */
     boolean add(PrivateWriteSet set) throws IOException {
-        // The Go peer tells a transaction's entries apart by random IDs. An ID that follows from the content makes a
-        // repetition add nothing.
-        ByteString content = Sha256.of(set.collection().qualifiedName().concat(Sha256.of(set.writes())));
-        ByteString name = set.transaction().concat(ZERO).concat(ByteString.copyFromUtf8(Hex.of(content)));
-        ByteString position = Height.ofBlock(set.height()).toBytes();
-        ByteString height = position.substring(0, position.size() - 1);
-        ByteString byTransaction = name.concat(ZERO).concat(height);
-        if (present.contains(prefix('T').concat(byTransaction))) {
+        ByteString hash = Sha256.of(set.writes());
+        if (has(contentName(set.collection(), hash, set.height()), set.transaction())) {
             return false;
         }
+        ByteString name = set.transaction().concat(ZERO).concat(content(set.collection(), hash));
+        ByteString height = number(set.height());
+        ByteString byTransaction = name.concat(ZERO).concat(height);
+        isChanged = true;
         log.add(Map.of(
                 prefix('P').concat(byTransaction), ZERO.concat(entry(set).toByteString()),
                 prefix('T').concat(byTransaction), ByteString.EMPTY,
@@ -79,9 +141,12 @@ final class GoTransientStore implements AutoCloseable {
         return entry.build();
     }
 
-    /** Makes all added write sets part of the store at once. */
+    /** Makes all added write sets part of the store at once, and reads them back. */
     void commit() throws IOException {
         log.commit();
+        if (isChanged) {
+            present = readBack();
+        }
     }
 
     @Override

@@ -1,17 +1,21 @@
 package dev.grapevine.ledger.takeover;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.HeldSets;
+import dev.grapevine.ledger.pvtstore.PrivateHistory;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -20,25 +24,49 @@ import java.util.stream.Stream;
  * writes into the Go peer's directory. The caller holds the locks of both peers.
  */
 public final class HandBack {
+    /** LevelDB ignores a directory of this name. */
+    private static final String SCRATCH = "grapevine-scratch";
+
     private final GoPeerFolder goPeer;
     private final ChannelFolders folders;
 
-    /** Why the Go peer cannot be given a write set. */
+    /** Why the Go peer will not have a write set. */
     public enum Obstacle {
         /** A purge has removed some keys, and the Go peer takes from its transient store only what has the hash of the whole write set. */
         PARTLY_PURGED,
         /** The Go peer has committed the block without the write set, and does not look into its transient store for it again. */
         ALREADY_COMMITTED,
         /** The block lies before a snapshot or was removed by a rollback, so the transaction's ID is unknown. */
-        NO_BLOCK
+        NO_BLOCK,
+        /** The write set has expired here. One of its keys may have been renewed. */
+        EXPIRED,
+        /** This peer lacks the write set too. */
+        MISSING,
+        /** The organisation joined the collection later, so the Go peer does not look for the write set when it commits the block. */
+        NOT_A_MEMBER,
+        /** The write set was handed back, but its block is pruned, and the Go peer ignores it if a purge has removed one of its keys. */
+        PRUNED,
+        /** The write set was not found when the transient store was read back. */
+        NOT_WRITTEN
+    }
+
+    /** How a key on the Go peer will differ from ours. */
+    public enum Difference {
+        /** The Go peer cannot read the current value. */
+        UNREADABLE,
+        /** Its range queries return an earlier value. */
+        OUTDATED,
+        /** Its range queries return a key that is deleted. */
+        NOT_DELETED
     }
 
     /**
-     * A write set that this peer holds and cannot hand back.
+     * A private key that the Go peer will have wrong, unless another member sends it a write set.
      *
-     * @param currentValues how many of its values have not been overwritten or deleted since
+     * @param set the write set that the Go peer lacks
+     * @param key the plain key, which is confidential; empty if only its hash is known
      */
-    public record Omission(SetId set, Obstacle obstacle, long currentValues) {}
+    public record WrongKey(SetId set, ByteString keyHash, ByteString key, Difference difference, Obstacle obstacle) {}
 
     /**
      * Numbers of write sets at the end of a hand-back.
@@ -47,18 +75,21 @@ public final class HandBack {
      * @param committed added for committed transactions
      * @param uncommitted added from the transient store
      * @param repeated added by an earlier run
-     * @param unchecked handed back without a check for purged keys, because their blocks are pruned
-     * @param purged left out because all their keys are purged or, in the transient store, one of them
+     * @param purged left out because one of their keys is purged
      * @param missing of blocks from {@code goHeight} on, which this peer lacks itself
      */
-    public record Summary(
-            long goHeight,
-            long committed,
-            long uncommitted,
-            long repeated,
-            long unchecked,
-            long purged,
-            long missing) {}
+    public record Summary(long goHeight, long committed, long uncommitted, long repeated, long purged, long missing) {}
+
+    /** Receives the results for a channel, in the order of these methods. */
+    public interface Report {
+        /** The write sets are durably in the Go peer's transient store. */
+        void handedBack(Summary summary);
+
+        void wrong(WrongKey key);
+
+        /** The check is complete. The Go peer will remove this number of outdated values without their write sets. */
+        void checked(long removals);
+    }
 
     /**
      * Prepares a hand-back in a {@code peer.fileSystemPath}.
@@ -83,76 +114,59 @@ public final class HandBack {
                 .toList();
     }
 
-    /** Hands back all write sets of a channel or, if it fails or is killed, none. */
-    public Summary run(ChannelId channel, Consumer<Omission> omissions) throws IOException {
+    /**
+     * Hands back all write sets of a channel or, if it fails or is killed, none. It then has the Go peer remove the values that it would fail to
+     * overwrite or delete, and compares the Go peer's future private state with ours.
+     */
+    public void run(ChannelId channel, MspId organisation, Report report) throws IOException {
         try (BlockStore chain = BlockStore.open(channel, folders.of(channel));
-                GoTransientStore store = new GoTransientStore(goPeer.transientStore(), channel)) {
-            Summary summary = new Run(new HeldSets(channel, chain), store, omissions).of(channel);
+                ScratchRows scratch = new ScratchRows(goPeer.transientStore().resolve(SCRATCH));
+                GoTransientStore store = new GoTransientStore(goPeer.transientStore(), channel, scratch)) {
+            long goHeight = goPeer.privateDataHeight(channel);
+            HeldSets held = new HeldSets(channel, chain);
+            Transfer committed = new Transfer(store);
+            Transfer uncommitted = new Transfer(store);
+            long purged = held.readCommitted(goHeight, committed) + held.readUncommitted(uncommitted);
+            long missing = held.countMissing(goHeight);
             store.commit();
-            return summary;
+            report.handedBack(new Summary(
+                    goHeight,
+                    committed.added,
+                    uncommitted.added,
+                    committed.repeated + uncommitted.repeated,
+                    purged,
+                    missing));
+
+            PrivateHistory history = new PrivateHistory(chain, held, organisation);
+            GoStateForecast forecast = GoStateForecast.of(goPeer, channel, goHeight, store, history, scratch);
+            GoExpirySchedule schedule =
+                    new GoExpirySchedule(goPeer.expirySchedule(), channel, history.lifetimes(), scratch);
+            schedule.load();
+            forecast.forEachKey(key -> key.scheduleRemoval(schedule));
+            schedule.commit();
+            AtomicLong removals = new AtomicLong();
+            forecast.forEachKey(key -> {
+                key.compare(schedule).ifPresent(report::wrong);
+                removals.addAndGet(key.isRemoved(schedule) ? 1 : 0);
+            });
+            report.checked(removals.get());
         } catch (UncheckedIOException e) {
-            throw new IOException("cannot write into " + goPeer.transientStore(), e.getCause());
+            throw e.getCause();
         }
     }
 
-    private final class Run implements HeldSets.Reader {
-        private final HeldSets held;
+    /** Adds write sets to the Go peer's transient store, and counts them. */
+    private static final class Transfer implements Consumer<PrivateWriteSet> {
         private final GoTransientStore store;
-        private final Consumer<Omission> omissions;
         private long added;
         private long repeated;
-        private long unchecked;
-        private long purged;
 
-        Run(HeldSets held, GoTransientStore store, Consumer<Omission> omissions) {
-            this.held = held;
+        Transfer(GoTransientStore store) {
             this.store = store;
-            this.omissions = omissions;
-        }
-
-        Summary of(ChannelId channel) throws IOException {
-            long goHeight = goPeer.privateDataHeight(channel);
-            goPeer.missingSets(channel).stream()
-                    .filter(held::has)
-                    .forEach(set -> omit(set, Obstacle.ALREADY_COMMITTED));
-            held.readCommitted(goHeight, this);
-            long committed = added;
-            long withPurgedKeys = held.readUncommitted(this::add);
-            return new Summary(
-                    goHeight,
-                    committed,
-                    added - committed,
-                    repeated,
-                    unchecked,
-                    purged + withPurgedKeys,
-                    held.countMissing(goHeight));
         }
 
         @Override
-        public void complete(PrivateWriteSet set, boolean isPruned) {
-            unchecked += isPruned ? 1 : 0;
-            add(set);
-        }
-
-        @Override
-        public void trimmed(SetId set) {
-            if (held.has(set)) {
-                omit(set, Obstacle.PARTLY_PURGED);
-            } else {
-                purged++;
-            }
-        }
-
-        @Override
-        public void withoutTransaction(SetId set) {
-            omit(set, Obstacle.NO_BLOCK);
-        }
-
-        private void omit(SetId set, Obstacle obstacle) {
-            omissions.accept(new Omission(set, obstacle, held.countCurrentValues(set)));
-        }
-
-        private void add(PrivateWriteSet set) {
+        public void accept(PrivateWriteSet set) {
             if (!GoTransientStore.canHold(set)) {
                 return;
             }
@@ -163,7 +177,7 @@ public final class HandBack {
                     repeated++;
                 }
             } catch (IOException e) {
-                throw new UncheckedIOException(e);
+                throw new UncheckedIOException(new IOException("cannot write into the Go peer's transient store", e));
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -93,6 +96,43 @@ final class LevelDbFiles {
         Map<ByteString, ByteString> values = new HashMap<>();
         newest.forEach((key, entry) -> entry.value().ifPresent(value -> values.put(key, value)));
         return values;
+    }
+
+    /**
+     * Visits the current rows with a prefix in the order of their keys, however many they are.
+     *
+     * @param digest turns a value into what the visitor gets, which is stored until all entries have been read
+     * @param visitor gets each key without the prefix
+     */
+    static void readCurrent(
+            Path folder,
+            ByteString prefix,
+            ScratchRows scratch,
+            UnaryOperator<ByteString> digest,
+            BiConsumer<ByteString, ByteString> visitor)
+            throws IOException {
+        // A row has the sequence number and, unless it is a deletion, one more byte and the digest.
+        ScratchRows.Table newest = scratch.table();
+        Reader merging = entry -> {
+            ByteString key = entry.key().substring(prefix.size());
+            if (newest.get(key)
+                    .filter(row -> row.asReadOnlyByteBuffer().getLong() > entry.sequence())
+                    .isEmpty()) {
+                ByteString sequence = ByteString.copyFrom(Keys.number(entry.sequence()));
+                newest.put(
+                        key,
+                        entry.value()
+                                .map(value -> sequence.concat(ByteString.copyFrom(new byte[] {PUT}))
+                                        .concat(digest.apply(value)))
+                                .orElse(sequence));
+            }
+        };
+        read(folder, prefix, merging, DamageHandler.FAIL);
+        newest.forEach(ByteString.EMPTY, (key, row) -> {
+            if (row.size() > Long.BYTES) {
+                visitor.accept(key, row.substring(Long.BYTES + 1));
+            }
+        });
     }
 
     /** The highest sequence number in use. Only the manifest remembers those of entries that a compaction has dropped. */

@@ -9,15 +9,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
-import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.takeover.GoDatabases;
 import dev.grapevine.ledger.takeover.HandBack;
-import dev.grapevine.ledger.takeover.HandBack.Obstacle;
-import dev.grapevine.ledger.takeover.HandBack.Omission;
 import dev.grapevine.ledger.takeover.HandBack.Summary;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Sha256;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -26,6 +27,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +40,10 @@ class HandBackTest {
     @TempDir
     Path folder;
 
-    private final List<Omission> omissions = new ArrayList<>();
+    private final Map<ByteString, ByteString> goRows = new HashMap<>();
+    private final List<String> wrong = new ArrayList<>();
+    private long removals;
+    private Path schedule;
     private PrivateDataChannel channel;
     private Path store;
 
@@ -48,6 +54,8 @@ class HandBackTest {
         Files.writeString(store.resolve("CURRENT"), "MANIFEST-000007\n");
         Files.setPosixFilePermissions(store.resolve("CURRENT"), PosixFilePermissions.fromString("rw-r-----"));
         GoDatabases.writeManifest(store.resolve("MANIFEST-000007"), 1L << 40);
+        schedule = Files.createDirectories(folder.resolve("ledgersData/bookkeeper"));
+        Files.writeString(schedule.resolve("CURRENT"), "MANIFEST-000001\n");
     }
 
     @AfterEach
@@ -57,14 +65,16 @@ class HandBackTest {
 
     @Test
     void addsOneLogWithTheWriteSetsThatTheGoPeerNeedsAndRepeatsNothing() throws IOException {
-        goPeerStoppedAfter(channel.write("ours", SECRET).block(), Map.of());
+        writeOnGo("ours", SECRET);
+        stopGoPeer();
         KVRWSet large = set("k2", "v".repeat(100_000));
         Height place = channel.write("ours", large);
         channel.push("peer0", "ahead", "ours", SECRET.toByteString(), 300);
         Files.writeString(store.resolve("grapevine-unfinished"), "left by a kill");
 
-        assertThat(handBack()).isEqualTo(new Summary(place.block(), 1, 1, 0, 0, 0, 0));
-        assertThat(handBack()).isEqualTo(new Summary(place.block(), 0, 0, 2, 0, 0, 0));
+        assertThat(handBack()).isEqualTo(new Summary(place.block(), 1, 1, 0, 0, 0));
+        assertThat(handBack()).isEqualTo(new Summary(place.block(), 0, 0, 2, 0, 0));
+        assertThat(wrong).isEmpty();
 
         List<PrivateWriteSet> sets = GoDatabases.uncommitted(folder, HandmadeChannel.NAME);
         assertThat(sets).hasSize(2);
@@ -83,11 +93,8 @@ class HandBackTest {
     @Test
     void handsBackNothingThatIsPurgedOrExpiredAndNamesWhatItLeaves() throws IOException {
         Height late = channel.write("ours", set("k0", "late"));
-        // The key has the block number in reverse order, and the value is a bit set of one word with transaction 0.
-        ByteString missing = copyFromUtf8("handmade\0\4\7")
-                .concat(ByteString.copyFrom(new byte[] {(byte) ~late.block()}))
-                .concat(copyFromUtf8("basic\0ours"));
-        goPeerStoppedAfter(late.block(), Map.of(missing, ByteString.fromHex("0000000000000001".repeat(2))));
+        goPeerLacks(late, "\4%sbasic\0ours");
+        stopGoPeer();
         channel.write("short", SECRET);
         Height partly = channel.write("ours", set("k1", "purged", "k2", "current", "k3", "old"));
         channel.push("pending", "ours", SECRET.toByteString());
@@ -95,15 +102,154 @@ class HandBackTest {
         channel.write("ours", set("k3", "new"));
         channel.writeWithout("ours", set("k4", "missing"));
 
-        assertThat(handBack()).isEqualTo(new Summary(late.block() + 1, 1, 0, 0, 0, 2, 1));
+        assertThat(handBack()).isEqualTo(new Summary(late.block() + 1, 1, 0, 0, 3, 1));
 
         assertThat(GoDatabases.uncommitted(folder, HandmadeChannel.NAME))
                 .extracting(PrivateWriteSet::writes)
                 .containsExactly(set("k3", "new").toByteString());
-        assertThat(omissions)
-                .containsExactly(
-                        new Omission(new SetId(late, space("ours")), Obstacle.ALREADY_COMMITTED, 1),
-                        new Omission(new SetId(partly, space("ours")), Obstacle.PARTLY_PURGED, 1));
+        assertThat(wrong)
+                .containsExactlyInAnyOrder(
+                        "k0 UNREADABLE ALREADY_COMMITTED " + late, "k2 UNREADABLE PARTLY_PURGED " + partly);
+    }
+
+    @Test
+    void theGoPeerRemovesAKeyWhoseDeletionItDoesNotGet() throws IOException {
+        Height written = writeOnGo("ours", set("k1", "purged", "k2", "deleted", "k3", "untouched"));
+        stopGoPeer();
+        Height deleted = channel.write("ours", set("k1", "", "k2", ""));
+        channel.purge("ours", "k1");
+
+        for (int run = 0; run < 2; run++) {
+            handBack();
+
+            assertThat(wrong).isEmpty();
+            assertThat(removals).isOne();
+            // PvtdataKeys {basic: {ours: [{key: k2, hash: ...}]}}
+            ByteString keys = ByteString.fromHex("0a3b0a0562617369631232" + "0a300a046f7572731228" + "0a260a026b321220")
+                    .concat(Sha256.of(copyFromUtf8("k2")));
+            assertThat(GoDatabases.rows(schedule)).containsExactly(Map.entry(scheduleRow(deleted, written), keys));
+        }
+    }
+
+    @Test
+    void namesDeletedAndOverwrittenKeysWhoseRemovalCannotBeScheduled() throws IOException {
+        Files.delete(schedule.resolve("CURRENT"));
+        writeOnGo("ours", set("k1", "purged", "k2", "deleted", "k3", "overwritten"));
+        stopGoPeer();
+        channel.write("ours", set("k4", "deleted", "k5", "deleted again"));
+        Height partly = channel.write("ours", set("k1", "", "k2", "", "k3", "new", "k4", "", "k5", "", "never", ""));
+        channel.purge("ours", "k1");
+        channel.write("ours", set("k5", ""));
+
+        handBack();
+
+        assertThat(wrong)
+                .containsExactlyInAnyOrder(
+                        "k2 NOT_DELETED PARTLY_PURGED " + partly,
+                        "k3 OUTDATED PARTLY_PURGED " + partly,
+                        "k4 NOT_DELETED PARTLY_PURGED " + partly);
+    }
+
+    /** The Go peer would otherwise lose one of its own rows, and with it the expiry of hashes. */
+    @Test
+    void aRemovalAvoidsRowsThatExistOrThatACollectionMayNeed() throws IOException {
+        Height written = writeOnGo("ours", SECRET);
+        stopGoPeer();
+        channel.passUntil(written.block() + 3);
+        Height deleted = channel.writeWithout("ours", set("k1", ""));
+        ByteString occupied = scheduleRow(Height.ofBlock(deleted.block() + 1), written);
+        GoDatabases.add(schedule, Map.of(occupied, ByteString.EMPTY));
+        channel.passUntil(deleted.block() + 2);
+
+        handBack();
+
+        assertThat(wrong).isEmpty();
+        assertThat(GoDatabases.rows(schedule))
+                .containsOnlyKeys(occupied, scheduleRow(Height.ofBlock(deleted.block() + 2), written))
+                .containsEntry(occupied, ByteString.EMPTY);
+    }
+
+    /** The hash has the same block in its version as the value, so the Go peer would remove both. */
+    @Test
+    void schedulesNoRemovalOfAValueThatIsOverwrittenInItsOwnBlock() throws IOException {
+        PrivateDataChannel.Proposed first =
+                channel.propose(PrivateDataChannel.basic().writePrivate("ours", SECRET));
+        channel.push(first.id(), "ours", SECRET.toByteString());
+        Height place = channel.commit(
+                first.envelope(),
+                channel.propose(PrivateDataChannel.basic().writePrivate("ours", set("k1", "missing")))
+                        .envelope());
+        channel.passUntil(place.block() + 1);
+
+        handBack();
+
+        assertThat(wrong).containsExactly("k1 OUTDATED MISSING " + place.next());
+        assertThat(GoDatabases.rows(schedule)).isEmpty();
+    }
+
+    @Test
+    void namesARenewedValueWhoseWriteSetHasExpiredUnlessTheGoPeerHasIt() throws IOException {
+        writeOnGo("short", set("early", "renewed in time", "expired", "gone"));
+        stopGoPeer();
+        Height written = channel.write("short", set("late", "outlives its write set"));
+        renew("early", "late");
+        channel.passUntil(written.block() + 4);
+        assertThat(channel.read("short", "late")).startsWith("outlives");
+
+        handBack();
+
+        assertThat(wrong).containsExactly("late UNREADABLE EXPIRED " + written);
+    }
+
+    @Test
+    void namesAValueWhoseRenewalHasExpired() throws IOException {
+        writeOnGo("short", SECRET);
+        stopGoPeer();
+        channel.passUntil(channel.height());
+        Height first = renew("k1");
+        channel.passUntil(first.block() + 2);
+        renew("k1");
+        channel.passUntil(first.block() + 4);
+
+        handBack();
+
+        assertThat(wrong).containsExactly("k1 UNREADABLE EXPIRED " + first);
+    }
+
+    @Test
+    void namesTheEarlierValuesOfAJoinedCollectionButNotThoseOfALeftOne() throws IOException {
+        KVRWSet before = set("before", "the takeover");
+        Height early = channel.writeWithout("theirs", before);
+        goPeerLacks(early, "\5basic\0theirs\0%s");
+        writeOnGo("ours", SECRET);
+        stopGoPeer();
+        KVRWSet after = set("after", "the takeover");
+        Height late = channel.writeWithout("theirs", after);
+        channel.define(
+                PrivateDataChannel.collection("ours", PrivateDataChannel.ORG2),
+                PrivateDataChannel.collection("theirs", PrivateDataChannel.ORG1),
+                PrivateDataChannel.collection("short", PrivateDataChannel.ORG1).setBlockToLive(3));
+        channel.offer("theirs", early, before);
+        channel.offer("theirs", late, after);
+        channel.write("theirs", set("joined", "as a member"));
+        channel.writeWithout("ours", set("k1", "of the remaining members"));
+
+        handBack();
+
+        assertThat(wrong)
+                .containsExactlyInAnyOrder(
+                        "before UNREADABLE ALREADY_COMMITTED " + early, "after UNREADABLE NOT_A_MEMBER " + late);
+    }
+
+    @Test
+    void namesTheKeysOfAPrunedBlockIfAPurgeMayHaveTrimmedItsWriteSet() throws IOException {
+        Height pruned = channel.write("ours", set("k1", "purged", "k2", "current"));
+        channel.purge("ours", "k1");
+        prune(pruned);
+
+        handBack();
+
+        assertThat(wrong).containsExactly("k2 OUTDATED PRUNED " + pruned);
     }
 
     @Test
@@ -115,15 +261,14 @@ class HandBackTest {
         channel.passUntil(pruned.block() + 1);
         Height removed = channel.write("ours", set("k2", "removed"));
         channel.rollBack(removed.block());
-        channel.chain.prune(
-                channel.chain.lastBlock(pruned.block()), Optional.of(channel.chain.load(0)), (open, batch) -> {});
+        prune(pruned);
 
-        assertThat(handBack()).isEqualTo(new Summary(0, 1, 0, 0, 1, 0, 0));
+        assertThat(handBack()).isEqualTo(new Summary(0, 1, 0, 0, 0, 0));
 
         assertThat(GoDatabases.uncommitted(folder, HandmadeChannel.NAME))
                 .extracting(PrivateWriteSet::transaction)
                 .containsExactly(copyFromUtf8(first.id()));
-        assertThat(omissions).containsExactly(new Omission(new SetId(removed, space("ours")), Obstacle.NO_BLOCK, 1));
+        assertThat(wrong).containsExactly(" UNREADABLE NO_BLOCK " + removed);
     }
 
     @Test
@@ -132,16 +277,75 @@ class HandBackTest {
                 .hasMessageStartingWith("there is no transient store of a Go peer in");
     }
 
-    private void goPeerStoppedAfter(long block, Map<ByteString, ByteString> more) throws IOException {
-        Map<ByteString, ByteString> rows = new HashMap<>(more);
-        rows.put(copyFromUtf8("handmade\0\1"), ByteString.copyFrom(new byte[] {(byte) block}));
-        GoDatabases.writePrivateDataStore(folder, rows);
+    private void prune(Height last) {
+        channel.chain.prune(
+                channel.chain.lastBlock(last.block()), Optional.of(channel.chain.load(0)), (open, batch) -> {});
+    }
+
+    private Height renew(String... keys) {
+        KVRWSet.Builder set = KVRWSet.newBuilder();
+        Stream.of(keys).forEach(key -> set.addMetadataWritesBuilder().setKey(key));
+        ChaincodeChanges changes = PrivateDataChannel.basic().writePrivate("short", set.build());
+        Stream.of(keys)
+                .forEach(key ->
+                        changes.hashes("short").addMetadataWritesBuilder().setKeyHash(Sha256.of(copyFromUtf8(key))));
+        PrivateDataChannel.Proposed transaction = channel.propose(changes);
+        channel.push(transaction.id(), "short", set.build().toByteString());
+        return channel.commit(transaction);
+    }
+
+    private Height writeOnGo(String collection, KVRWSet set) {
+        Height place = channel.write(collection, set);
+        goRows.put(
+                copyFromUtf8("handmade\0\2").concat(place.toBytes()).concat(copyFromUtf8("basic\0" + collection)),
+                CollectionPvtReadWriteSet.newBuilder()
+                        .setCollectionName(collection)
+                        .setRwset(set.toByteString())
+                        .build()
+                        .toByteString());
+        return place;
+    }
+
+    /** The key has the block number in reverse order, and the value is a bit set of one word with transaction 0. */
+    private void goPeerLacks(Height place, String keyFormat) {
+        String key = "handmade\0" + String.format(keyFormat, "\7" + (char) (0xff - place.block()));
+        goRows.put(
+                ByteString.copyFrom(key, StandardCharsets.ISO_8859_1),
+                ByteString.fromHex("0000000000000001".repeat(2)));
+    }
+
+    private static ByteString scheduleRow(Height due, Height written) {
+        return copyFromUtf8("handmade/0\0" + "1")
+                .concat(ByteString.copyFrom(new byte[] {1, (byte) due.block(), 1, (byte) written.block()}));
+    }
+
+    private void stopGoPeer() throws IOException {
+        goRows.put(copyFromUtf8("handmade\0\1"), ByteString.copyFrom(new byte[] {(byte) (channel.height() - 1)}));
+        GoDatabases.writePrivateDataStore(folder, goRows);
     }
 
     private Summary handBack() throws IOException {
         channel.close();
         HandBack handBack = new HandBack(folder);
         assertThat(handBack.channels()).containsExactly(HandmadeChannel.NAME);
-        return handBack.run(HandmadeChannel.NAME, omissions::add);
+        List<Summary> summaries = new ArrayList<>();
+        handBack.run(HandmadeChannel.NAME, new MspId(PrivateDataChannel.ORG1), new HandBack.Report() {
+            @Override
+            public void handedBack(Summary summary) {
+                summaries.add(summary);
+            }
+
+            @Override
+            public void wrong(HandBack.WrongKey key) {
+                wrong.add(key.key().toStringUtf8() + " " + key.difference() + " " + key.obstacle() + " "
+                        + key.set().place());
+            }
+
+            @Override
+            public void checked(long count) {
+                removals = count;
+            }
+        });
+        return summaries.get(0);
     }
 }

@@ -36,6 +36,17 @@ public final class GoDatabases {
         return sets;
     }
 
+    public static Map<ByteString, ByteString> rows(Path database) throws IOException {
+        return LevelDbFiles.current(database, ByteString.EMPTY);
+    }
+
+    public static void add(Path database, Map<ByteString, ByteString> rows) throws IOException {
+        try (AddedLog log = new AddedLog(database)) {
+            log.add(rows);
+            log.commit();
+        }
+    }
+
     public static long firstSequence(Path database) throws IOException {
         List<Long> sequences = new ArrayList<>();
         LevelDbFiles.read(database, entry -> sequences.add(entry.sequence()));

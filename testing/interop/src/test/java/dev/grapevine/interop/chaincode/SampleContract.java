@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.hyperledger.fabric.protos.peer.DelState;
 import org.hyperledger.fabric.protos.peer.GetHistoryForKey;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.Response;
@@ -44,6 +45,7 @@ final class SampleContract {
             case "recall" -> existing(call.get(SHARED, key), key);
             case "hide" -> hide(call, arguments.get(1), Integer.parseInt(arguments.get(2)));
             case "purge" -> purge(call, arguments.get(1));
+            case "forget" -> forget(call, arguments.subList(1, arguments.size()));
             case "documents" -> DocumentPrograms.run(call, arguments.subList(1, arguments.size()));
             default -> throw new IllegalArgumentException("there is no function " + arguments.get(0));
         };
@@ -94,6 +96,14 @@ final class SampleContract {
                 call.transientValue("key").toStringUtf8(),
                 ByteString.copyFromUtf8(
                         call.transientValue("value").toStringUtf8().repeat(times)));
+        return ByteString.EMPTY;
+    }
+
+    /** Deletes keys of the collection that both organisations keep, in one write set. */
+    private static ByteString forget(Simulation call, List<String> keys) {
+        keys.forEach(key -> call.ask(
+                ChaincodeMessage.Type.DEL_STATE,
+                DelState.newBuilder().setCollection(SHARED).setKey(key).build()));
         return ByteString.EMPTY;
     }
 
