@@ -1,5 +1,13 @@
 package dev.grapevine.cli.ledger;
 
+import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.admin.VerifiedLedger;
+import dev.grapevine.proto.admin.VerifyRequest;
+import dev.grapevine.proto.admin.PrivateStateAudit;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.channel.ChannelOption;
@@ -25,10 +33,10 @@ import picocli.CommandLine.Option;
             "Only for administrators of its organisation. The peer first checks the ledger, and refuses a"
                     + " damaged one. During the rebuild it replicates and serves"
                     + " blocks, but refuses state queries. Interrupting this command cancels the check. After the"
-                    + " check, the rebuild continues even if the peer restarts."
+                    + " check, the rebuild continues even if the peer restarts. The exit code is 1 if a private value is lost."
         },
         mixinStandardHelpOptions = true)
-final class RebuildCommand implements Runnable {
+final class RebuildCommand implements Callable<Integer> {
     private static final Duration LOOK = Duration.ofMillis(500);
 
     @Mixin
@@ -48,7 +56,7 @@ final class RebuildCommand implements Runnable {
     private volatile String progress = "checking the ledger for damage";
 
     @Override
-    public void run() {
+    public Integer call() {
         long height;
         try (Connection connection = node.open(node.address())) {
             AdminClient admin = new AdminClient(connection);
@@ -57,9 +65,33 @@ final class RebuildCommand implements Runnable {
                 return awaitEnd(admin);
             });
         }
-        node.print(
-                Json.object().put("channel", channel.name()).put("validated_height", height),
-                "all " + height + " blocks of " + channel.name() + " are validated");
+        AuditOutput audit = new AuditOutput(audit());
+        ObjectNode json = Json.object().put("channel", channel.name()).put("validated_height", height);
+        audit.addTo(json);
+        List<String> lines = new ArrayList<>(List.of("all " + height + " blocks of " + channel.name() + " are validated"));
+        lines.addAll(audit.lines());
+        node.print(json, String.join("\n", lines));
+        return audit.hasFailed() ? 1 : 0;
+    }
+
+    /** The rebuild has succeeded even if the peer is too old for the audit, or is busy with another operation. */
+    private PrivateStateAudit audit() {
+        String obstacle = "the peer's version has no such audit";
+        VerifyRequest.Builder request = VerifyRequest.newBuilder()
+                .setChannel(channel.name())
+                .setMebibytesPerSecond(0)
+                .setOnlyPrivateState(true);
+        try {
+            VerifiedLedger ledger = node.operate(LedgerOperation.newBuilder().setVerify(request))
+                    .getVerify()
+                    .getLedgers(0);
+            if (ledger.hasPrivateState()) {
+                return ledger.getPrivateState();
+            }
+        } catch (CommandFailure e) {
+            obstacle = String.valueOf(e.getMessage());
+        }
+        return PrivateStateAudit.newBuilder().setObstacle(obstacle).build();
     }
 
     private long awaitEnd(AdminClient admin) {

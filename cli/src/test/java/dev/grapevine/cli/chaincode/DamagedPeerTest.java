@@ -45,7 +45,8 @@ class DamagedPeerTest {
         network = new ChaincodeNetwork(folder);
         peer = network.org1;
         Path collections = Files.writeString(folder.resolve("collections.json"), """
-            [{"name": "ours", "policy": "OR('Org1MSP.member')", "requiredPeerCount": 1, "maxPeerCount": 1}]
+            [{"name": "ours", "policy": "OR('Org1MSP.member')", "requiredPeerCount": 1, "maxPeerCount": 1},
+             {"name": "brief", "policy": "OR('Org1MSP.member')", "requiredPeerCount": 0, "maxPeerCount": 1, "blockToLive": 2}]
             """);
         int port = Ports.free();
         vault = new ScriptedChaincode(
@@ -60,15 +61,13 @@ class DamagedPeerTest {
     }
 
     private static void hide(String key) {
+        invoke("--transient=key=" + key, "--transient=value=secret " + key, "hide", "ours");
+    }
+
+    private static void invoke(String... words) {
         eventually(() -> {
-            CommandRun run = peer.run(
-                    "invoke",
-                    "-n",
-                    "vault",
-                    "--transient=key=" + key,
-                    "--transient=value=secret " + key,
-                    "hide",
-                    "ours");
+            CommandRun run = peer.run(Stream.concat(Stream.of("invoke", "-n", "vault"), Stream.of(words))
+                    .toArray(String[]::new));
             assertThat(run.exitCode()).as(run.err()).isZero();
         });
         network.settle();
@@ -128,6 +127,44 @@ class DamagedPeerTest {
         hide("b");
         assertWhole();
         assertThat(ledger("backup").exitCode()).isZero();
+    }
+
+    @Test
+    void everyCommandNamesALostValueUntilItsKeyIsWrittenAgain() throws IOException {
+        invoke("keep", "brief", "key", "outlives its write set");
+        for (int block = 0; block < 3; block++) {
+            invoke("renew", "brief", "key");
+        }
+        assertWhole();
+        Map<String, List<Path>> files = FileDamage.kindsIn(peer.storage().resolve("ledgers/lab/chain"));
+        for (String kind : List.of("private-sets", "private-keys")) {
+            for (Path file : files.get(kind)) {
+                FileDamage.DELETED.apply(file, random);
+            }
+        }
+
+        List<CommandRun> runs = new ArrayList<>(List.of(ledger("repair"), ledger("verify"), ledger("rebuild")));
+        assertThat(ledger("backup").exitCode()).isZero();
+        runs.add(CommandRun.of(
+                "ledger",
+                "backup",
+                "restore",
+                peer.storage().resolve("backups").toString(),
+                "--channel=lab",
+                "--output=" + folder.resolve("restored")));
+
+        assertThat(runs).allSatisfy(run -> {
+            assertThat(run.out())
+                    .contains("1 private values are lost", "vault/brief has the key hash")
+                    .doesNotContain("nothing is lost", "is intact");
+            assertThat(run.exitCode()).isOne();
+        });
+        assertThat(peer.storage().resolve("ledgers/lab/replaced-1")).exists();
+
+        invoke("keep", "brief", "key", "written again");
+
+        assertThat(ledger("repair").exitCode()).isZero();
+        assertThat(peer.storage().resolve("ledgers/lab/replaced-1")).doesNotExist();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.grapevine.cli.chaincode;
 
+import org.hyperledger.fabric.protos.peer.StateMetadata;
+import org.hyperledger.fabric.protos.peer.PutStateMetadata;
 import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.script.Invocation;
@@ -71,6 +73,13 @@ final class ScriptedChaincode implements AutoCloseable {
             case "get" -> call.get(call.argument(1));
             case "keep" -> call.put(call.argument(1), call.argument(2), ByteString.copyFromUtf8(call.argument(3)));
             case "hide" -> call.put(call.argument(1), secret(call, "key").toStringUtf8(), secret(call, "value"));
+            case "renew" ->
+                call.request(
+                        ChaincodeMessage.Type.PUT_STATE_METADATA,
+                        PutStateMetadata.newBuilder()
+                                .setCollection(call.argument(1))
+                                .setKey(call.argument(2))
+                                .setMetadata(StateMetadata.newBuilder().setMetakey("renewed")));
             case "purge" ->
                 call.request(
                         ChaincodeMessage.Type.PURGE_PRIVATE_DATA,
