@@ -176,6 +176,21 @@ public record ChannelConfig(
                     current.application().organisations(),
                     next.application().organisations(),
                     ApplicationSection.Organisation::msp);
+            require(
+                    hasConsortiums(current) == hasConsortiums(next),
+                    "consortiums-section-changed",
+                    "only one of the current and the next configuration has a consortiums section");
+            checkMspIds("consortium", consortiums(current), consortiums(next), Function.identity());
+        }
+
+        private static boolean hasConsortiums(ChannelConfig config) {
+            return config.message().getChannelGroup().containsGroups(ConsortiumsReader.CONSORTIUMS);
+        }
+
+        private static Map<String, Msp> consortiums(ChannelConfig config) throws RefusedException {
+            return ConsortiumsReader.read(
+                    config.message().getChannelGroup(),
+                    new Msps(config.capabilities().mspVersion(), config.provider()));
         }
 
         private static <T> void checkMspIds(

@@ -47,9 +47,9 @@ record ConfigReader(SignatureProvider provider) {
         checkValues(values, capabilities, addresses);
         for (String name : root.getGroupsMap().keySet()) {
             require(
-                    name.equals(APPLICATION) || name.equals(ORDERER),
+                    name.equals(APPLICATION) || name.equals(ORDERER) || name.equals(ConsortiumsReader.CONSORTIUMS),
                     "unknown-config-group",
-                    "/Channel holds a group '" + name + "'; a peer's channel has Application and Orderer only");
+                    "/Channel holds a group '" + name + "'; only Application, Orderer and Consortiums are known");
         }
         ConfigGroup application = root.getGroupsMap().get(APPLICATION);
         if (application == null) {
@@ -57,6 +57,7 @@ record ConfigReader(SignatureProvider provider) {
         }
         ConfigGroup orderer = root.getGroupsMap().get(ORDERER);
         Msps msps = new Msps(capabilities.mspVersion(), provider);
+        ConsortiumsReader.read(root, msps);
         return new ChannelConfig(
                 channel,
                 config,

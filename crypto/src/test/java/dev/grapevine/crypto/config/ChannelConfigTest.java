@@ -75,10 +75,29 @@ class ChannelConfigTest {
     }
 
     @Test
+    void setsUpTheMspsOfConsortiumsAsGoPeersDo() {
+        Verdict<ChannelConfig> config = read(root -> {
+            ConfigGroup member = root.getGroupsOrThrow("Application").getGroupsOrThrow("Org2").toBuilder()
+                    .removeValues("AnchorPeers")
+                    .build();
+            ConfigGroup consortium =
+                    ConfigGroup.newBuilder().putGroups("Org2", member).build();
+            root.putGroups(
+                    "Consortiums",
+                    ConfigGroup.newBuilder().putGroups("Sample", consortium).build());
+            in(root, "Application", group -> group.removeGroups("Org2"));
+        });
+
+        assertThat(config.value().application().organisations()).containsOnlyKeys("Org1");
+        assertThat(config.value().msps().all())
+                .hasSameSizeAs(MadeChannel.config().msps().all());
+    }
+
+    @Test
     void refusesWhatItDoesNotKnow() {
         assertThat(reason(root -> root.putValues("Surprise", value(ByteString.EMPTY))))
                 .isEqualTo("unknown-config-value");
-        assertThat(reason(root -> root.putGroups("Consortiums", ConfigGroup.getDefaultInstance())))
+        assertThat(reason(root -> root.putGroups("Surprise", ConfigGroup.getDefaultInstance())))
                 .isEqualTo("unknown-config-group");
         assertThat(reason(root -> in(
                         root,

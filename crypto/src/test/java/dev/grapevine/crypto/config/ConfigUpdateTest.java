@@ -183,6 +183,17 @@ class ConfigUpdateTest {
     }
 
     @Test
+    void refusesToGainConsortiums() {
+        UnaryOperator<ConfigGroup> added = group -> group.toBuilder()
+                .putGroups(
+                        "Consortiums",
+                        ConfigGroup.newBuilder().setModPolicy("Admins").build())
+                .build();
+
+        assertThat(reasonOf(proposed(added, MadeChannel.allAdmins()))).isEqualTo("consortiums-section-changed");
+    }
+
+    @Test
     void refusesToLoseTheOrderersOrToRenameAnMsp() {
         UnaryOperator<ConfigGroup> noOrderers =
                 group -> group.toBuilder().removeGroups("Orderer").build();
