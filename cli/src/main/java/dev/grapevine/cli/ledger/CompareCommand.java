@@ -10,6 +10,7 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.ledger.ClaimedVerdict;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -30,18 +31,29 @@ import picocli.CommandLine.Option;
             "Compare two peers' ledgers by their commit hashes, and find the first block that they"
                     + " validated differently.",
             "If a ledger has no commit hashes, compare the validation codes of every block instead.",
+            "Commit hashes do not cover the state. With --state, compare the public and hashed keys in a snapshot of each peer instead.",
             "Either peer may be a Go peer. The exit code is 1 if there is a difference."
         },
         mixinStandardHelpOptions = true)
 final class CompareCommand implements Callable<Integer> {
+    private static final String NO_STATE = "\nthe state was not compared; --state compares two snapshots";
+
     @Mixin
     private ConnectionOptions node;
 
     @Mixin
     private ChannelOption channel;
 
-    @Option(names = "--with", required = true, paramLabel = "HOST:PORT", description = "The other peer.")
+    @Option(names = "--with", paramLabel = "HOST:PORT", description = "The other peer.")
     private String other = "";
+
+    @Option(
+            names = "--state",
+            arity = "0..2",
+            paramLabel = "DIR",
+            description =
+                    "Compare these two snapshots of the same block, and name the first keys that differ. No peer is called.")
+    private @Nullable List<Path> snapshots;
 
     @Option(
             names = "--codes-from",
@@ -51,6 +63,17 @@ final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (snapshots != null) {
+            if (snapshots.size() != 2 || !other.isEmpty() || codesFrom != null) {
+                throw new WrongUsage("--state takes two snapshot directories, and neither --with nor --codes-from. Run"
+                        + " 'grapevine snapshot request -b N' on both peers with the same block number, and copy"
+                        + " completed/CHANNEL/N from the ledger.snapshots.rootDir of each");
+            }
+            return new SnapshotComparison(channel.name(), node.output()).run(snapshots.get(0), snapshots.get(1));
+        }
+        if (other.isEmpty()) {
+            throw new WrongUsage("there is nothing to compare; give --with HOST:PORT, or --state with two snapshots");
+        }
         if (codesFrom != null && codesFrom < 0) {
             throw new WrongUsage("--codes-from must not be negative");
         }
@@ -87,7 +110,7 @@ final class CompareCommand implements Callable<Integer> {
         long blocks = last.number + 1 - first;
         ObjectNode json = summary(blocks, "commit_hashes");
         if (last.isEqual()) {
-            node.print(json, "equal in all " + blocks + " blocks that both have");
+            node.print(json, "equal in all " + blocks + " blocks that both have" + NO_STATE);
             return 0;
         }
         // A commit hash stands for all blocks before it: ledgers that agree at one block agree at all earlier blocks.
@@ -134,7 +157,7 @@ final class CompareCommand implements Callable<Integer> {
         node.print(
                 json,
                 "equal validation codes in blocks " + first + " to " + (height - 1) + "; the writes were not compared"
-                        + (codesFrom == null ? ", because a peer has no commit hashes" : ""));
+                        + (codesFrom == null ? ", because a peer has no commit hashes" : "") + NO_STATE);
         return 0;
     }
 
@@ -143,6 +166,7 @@ final class CompareCommand implements Callable<Integer> {
                 .put("channel", channel.name())
                 .put("blocks", blocks)
                 .put("compared", compared)
+                .put("state_compared", false)
                 .put("equal", true);
     }
 

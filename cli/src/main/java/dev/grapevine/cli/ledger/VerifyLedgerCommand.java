@@ -82,6 +82,10 @@ final class VerifyLedgerCommand implements Callable<Integer> {
                 lines.addAll(audit.lines());
             }
         }
+        if (!lines.isEmpty()) {
+            lines.add("the state, including any values from a snapshot, was not checked against the chain;"
+                    + " 'grapevine ledger compare --state' compares it with another peer's");
+        }
         if (damaged) {
             lines.add("run 'grapevine ledger repair'");
         }

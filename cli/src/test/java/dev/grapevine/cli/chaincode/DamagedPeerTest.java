@@ -91,7 +91,7 @@ class DamagedPeerTest {
                         .out()
                         .strip())
                 .isEqualTo("secret a");
-        assertThat(ledger("verify").out()).startsWith("lab is intact");
+        assertThat(ledger("verify").out()).startsWith("lab is intact").contains("was not checked against the chain");
         assertThat(peer.running.health().join()).isEmpty();
         assertThat(peer.meters.scrape()).contains("ledger_damaged{channel=\"lab\"} 0");
         network.settle();

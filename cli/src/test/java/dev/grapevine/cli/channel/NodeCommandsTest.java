@@ -263,9 +263,9 @@ class NodeCommandsTest {
     @Test
     void findsTheFirstBlockThatTwoPeersHaveJudgedDifferently() throws IOException {
         try (FakeNode other = new FakeNode()) {
-            assertThat(run("ledger", "compare", "-c", "lab", "--with", other.address())
-                            .exitCode())
-                    .isZero();
+            CommandRun equal = run("ledger", "compare", "-c", "lab", "--with", other.address());
+            assertThat(equal.exitCode()).isZero();
+            assertThat(equal.out()).contains("the state was not compared");
             other.differentFrom = 3;
 
             CommandRun run = run("ledger", "compare", "-c", "lab", "--with", other.address(), "--json");

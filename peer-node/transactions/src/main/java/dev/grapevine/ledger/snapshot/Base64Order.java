@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
@@ -21,17 +22,21 @@ final class Base64Order implements Closeable {
 
     private record Extent(long start, long end) {}
 
+    /** Receives the records in their new order. */
+    interface Target {
+        void add(ByteString space, ByteString record) throws IOException;
+    }
+
     private final FileChannel spool;
-    private final DataFile target;
+    private final Target target;
     private final Map<String, ByteString> group = new TreeMap<>();
     private final Map<String, Extent> spooled = new TreeMap<>();
     private String prefix = "";
     private ByteString collection = ByteString.EMPTY;
 
-    Base64Order(Path directory, DataFile target) throws IOException {
+    Base64Order(Path directory, Target target) throws IOException {
         this.spool = FileChannel.open(
-                directory.resolve("unsorted"),
-                StandardOpenOption.CREATE_NEW,
+                Files.createTempFile(directory, "unsorted", ""),
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);

@@ -1,10 +1,6 @@
 package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldCursor;
-import dev.grapevine.ledger.state.Height;
-import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.StoreView.CollectionsRecord;
 import dev.grapevine.ledger.store.StoreView.StateRecord;
 import dev.grapevine.ledger.store.StoreView.Visitor;
@@ -78,6 +74,10 @@ public final class Snapshot {
         return Hex.of(ByteString.copyFrom(digest.digest()));
     }
 
+    Path directory() {
+        return folder;
+    }
+
     public SnapshotMetadata metadata() {
         return metadata;
     }
@@ -99,45 +99,31 @@ public final class Snapshot {
     }
 
     public void publicState(Visitor<StateRecord> visitor) throws IOException {
-        state(SnapshotWriter.PUBLIC_STATE, true, visitor);
+        state(SnapshotWriter.PUBLIC_STATE, visitor);
     }
 
     void hashes(Visitor<StateRecord> visitor) throws IOException {
-        state(SnapshotWriter.HASHES, false, visitor);
+        state(SnapshotWriter.HASHES, visitor);
     }
 
-    private void state(String name, boolean isPublic, Visitor<StateRecord> visitor) throws IOException {
-        read(name, (sections, data) -> {
-            for (long left = sections.number(); left > 0; left--) {
-                ByteString space = sections.bytes();
-                if (Space.ofQualifiedName(space).isPublic() != isPublic) {
-                    throw new InvalidSnapshotException(
-                            "keys of '" + space.toStringUtf8() + "' do not belong into " + name + ".data");
-                }
-                for (long keys = sections.number(); keys > 0; keys--) {
-                    visitor.visit(record(space, data.bytes()));
-                }
+    private void state(String name, Visitor<StateRecord> visitor) throws IOException {
+        try (StateReader keys = reader(name)) {
+            for (StateRecord next = keys.next(); next != null; next = keys.next()) {
+                visitor.visit(next);
             }
-        });
+        }
     }
 
-    private static StateRecord record(ByteString space, ByteString serialised) throws InvalidSnapshotException {
-        ByteString[] fields = {ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY
-        };
-        FieldCursor cursor = new FieldCursor(serialised);
-        while (cursor.next()) {
-            if (cursor.wireType() == FieldCursor.BYTES && cursor.number() < fields.length) {
-                fields[cursor.number()] = cursor.value();
-            }
-        }
-        if (!cursor.isWellFormed()) {
-            throw new InvalidSnapshotException("a key of " + space.toStringUtf8() + " does not parse");
-        }
+    StateReader reader(String name) throws IOException {
+        StateReader reader = new StateReader(name);
         try {
-            return new StateRecord(space, fields[1], new StateEntry(fields[2], fields[3], Height.parse(fields[4])));
-        } catch (IllegalArgumentException e) {
-            throw new InvalidSnapshotException(
-                    "a key of " + space.toStringUtf8() + " has no version: " + e.getMessage());
+            if (has(name)) {
+                reader.open(folder, loading);
+            }
+            return reader;
+        } catch (IOException | RuntimeException e) {
+            reader.close();
+            throw e;
         }
     }
 
@@ -147,13 +133,17 @@ public final class Snapshot {
     }
 
     /** A snapshot omits files that would be empty. */
-    private void read(String name, Reading reading) throws IOException {
+    private boolean has(String name) throws IOException {
         boolean counted = metadata.files().containsKey(name + ".metadata");
         if (metadata.files().containsKey(name + ".data") != counted) {
             throw new InvalidSnapshotException(
                     "the snapshot in " + folder + " has only one of " + name + ".data and " + name + ".metadata");
         }
-        if (counted) {
+        return counted;
+    }
+
+    private void read(String name, Reading reading) throws IOException {
+        if (has(name)) {
             try (RecordReader counts = new RecordReader(folder.resolve(name + ".metadata"), loading);
                     RecordReader data = new RecordReader(folder.resolve(name + ".data"), loading)) {
                 reading.read(counts, data);

@@ -21,7 +21,12 @@ import java.util.TreeMap;
  * @param files SHA-256 of each of the other files, in hexadecimal
  */
 public record SnapshotMetadata(
-        ChannelId channel, LastBlock last, ByteString commitHash, ByteString hash, Map<String, String> files) {
+        ChannelId channel,
+        LastBlock last,
+        ByteString commitHash,
+        ByteString hash,
+        Map<String, String> files,
+        boolean isOfCouchDb) {
     /** Some hundred times the size of real metadata. */
     private static final int MAX_BYTES = 1 << 20;
 
@@ -58,7 +63,9 @@ public record SnapshotMetadata(
                         number, members.hash("last_block_hash", false), members.hash("previous_block_hash", isGenesis)),
                 additional.hash("last_block_commit_hash", true),
                 hash,
-                files);
+                files,
+                members.members.containsKey("state_db_type")
+                        && members.text("state_db_type").equals("CouchDB"));
     }
 
     private static ByteString bytes(Path file) throws IOException {

@@ -75,7 +75,7 @@ public final class SnapshotWriter {
             throws IOException {
         try (DataFile open = new DataFile(folder, PUBLIC_STATE);
                 DataFile hashed = new DataFile(folder, HASHES);
-                Base64Order reordered = new Base64Order(folder, hashed)) {
+                Base64Order reordered = new Base64Order(folder, hashed::add)) {
             view.entries(next -> {
                 ByteString value = next.entry().value();
                 if (Space.ofQualifiedName(next.space()).isPublic()) {
@@ -93,7 +93,7 @@ public final class SnapshotWriter {
     }
 
     /** A message of bytes: key, value, metadata, version. */
-    private static ByteString record(StoreView.StateRecord row, ByteString value) {
+    static ByteString record(StoreView.StateRecord row, ByteString value) {
         StateEntry entry = row.entry();
         return field(1, row.key())
                 .concat(field(2, value))
